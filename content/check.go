@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"quorumlab/internal/recovery"
 )
 
 // What a lesson of the course must hold to.
@@ -23,7 +25,10 @@ const (
 
 // Pages are the addresses of the site that a lesson may link to beside other
 // lessons and the pages to look things up in.
-var Pages = []string{"/", "/lab/", ExamAddress, "/licenses/", "/reference/", "/on-call/", "/layout/", "/etcd-lab.rules.yml"}
+var Pages = []string{
+	"/", "/lab/", ExamAddress, "/licenses/", "/reference/", "/on-call/", "/layout/", "/etcd-lab.rules.yml",
+	"/" + recovery.FileName, "/" + recovery.ChecksumFileName,
+}
 
 // AllPages are Pages and the pages to look things up in.
 func AllPages() ([]string, error) {

@@ -50,6 +50,8 @@ func (cr codeRenderer) render(w util.BufWriter, source []byte, n ast.Node, enter
 	cr.page.Code = append(cr.page.Code, block)
 	open, closing := "", "\n"
 	switch {
+	case slices.Contains(fenceWords(n.(*ast.FencedCodeBlock), source), sourceOption):
+		open, closing = "<details class=\"shown step-source\"><summary>Source</summary>\n", "</details>\n"
 	case block.Optional:
 		open, closing = commandFigure("data-run data-optional", block), "</figure>\n"
 	case block.Run:
@@ -107,6 +109,9 @@ func (cr codeRenderer) block(n *ast.FencedCodeBlock) Block {
 	return block
 }
 
+// sourceOption folds a block away. Only the generated steps of a procedure have it.
+const sourceOption = "source"
+
 // stepOption appends the commands of built-in steps to a block.
 const stepOption = "step="
 
@@ -157,7 +162,7 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 }
 
 func isUnknownOption(word string) bool {
-	return !slices.Contains([]string{"norun", "optional", "unsafe"}, word) && !strings.HasPrefix(word, stepOption)
+	return !slices.Contains([]string{"norun", "optional", "unsafe", sourceOption}, word) && !strings.HasPrefix(word, stepOption)
 }
 
 var formatter = html.New(html.WithClasses(true), html.WithPreWrapper(preWrapper{}))

@@ -6,7 +6,10 @@ import (
 	"io/fs"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
+
+	"quorumlab/internal/recovery"
 )
 
 // labOnlyHeading begins a section that only a procedure's rehearsal shows, such as the one that causes the fault.
@@ -14,6 +17,7 @@ const labOnlyHeading = "In the lab:"
 
 var (
 	stepInclude = regexp.MustCompile(`^\{\{step (.*)\}\}$`)
+	stepList    = regexp.MustCompile(`(?m)^\{\{steps (.*)\}\}$`)
 	shellBlock  = regexp.MustCompile("(?ms)^```sh\n(.*?)^```$")
 )
 
@@ -35,11 +39,19 @@ func readProcedure(dir fs.FS, file string, text []byte) (*Reference, error) {
 	if err != nil {
 		return nil, err
 	}
-	rehearsed, err := Markdown(file, source)
+	for _, match := range stepList.FindAllSubmatch(source, -1) {
+		for procedure := range strings.FieldsSeq(string(match[1])) {
+			if recovery.Steps(procedure) == nil {
+				return nil, Problems{{file, 1, fmt.Sprintf("%s has no procedure %q", recovery.FileName, procedure)}}
+			}
+		}
+	}
+	printed, err := Markdown(file, listSteps(withoutLabSections(source), true))
 	if err != nil {
 		return nil, err
 	}
-	printed, err := Markdown(file, withoutLabSections(source))
+	source = listSteps(source, false)
+	rehearsed, err := Markdown(file, source)
 	if err != nil {
 		return nil, err
 	}
@@ -50,8 +62,24 @@ func readProcedure(dir fs.FS, file string, text []byte) (*Reference, error) {
 	return &Reference{ID: id, File: file, Title: meta.Title, Summary: meta.Summary, Page: *printed, Rehearsal: rehearsal}, nil
 }
 
-// includeSteps replaces each line {{step NAME}} with the text of steps/NAME.md.
-func includeSteps(dir fs.FS, file string, source []byte) ([]byte, error) {
+// listSteps replaces each line {{steps PROCEDURE...}} with the steps of the script, so that a page cannot differ from it.
+func listSteps(source []byte, withSource bool) []byte {
+	return stepList.ReplaceAllFunc(source, func(line []byte) (list []byte) {
+		for procedure := range strings.FieldsSeq(string(stepList.FindSubmatch(line)[1])) {
+			for _, step := range recovery.Steps(procedure) {
+				list = fmt.Appendf(list, "1. `%s`: %s\n", step.Name, step.Sentence)
+				if withSource {
+					block := "```sh norun " + sourceOption + "\n" + step.Source + "\n```"
+					list = fmt.Appendf(list, "   %s\n", strings.ReplaceAll(block, "\n", "\n   "))
+				}
+			}
+		}
+		return list
+	})
+}
+
+// includeSteps replaces each line {{step NAME}} with the text of steps/NAME.md, which can include further ones.
+func includeSteps(dir fs.FS, file string, source []byte, including ...string) ([]byte, error) {
 	lines := bytes.Split(source, []byte("\n"))
 	for i, line := range lines {
 		match := stepInclude.FindSubmatch(line)
@@ -59,8 +87,15 @@ func includeSteps(dir fs.FS, file string, source []byte) ([]byte, error) {
 			continue
 		}
 		step, err := readStep(dir, string(match[1]))
+		if err == nil && slices.Contains(including, string(match[1])) {
+			err = fmt.Errorf("the step %s includes itself", match[1])
+		}
 		if err != nil {
 			return nil, Problems{{file, i + 1, err.Error()}}
+		}
+		step, err = includeSteps(dir, "steps/"+string(match[1])+".md", step, append(including, string(match[1]))...)
+		if err != nil {
+			return nil, err
 		}
 		lines[i] = bytes.TrimSpace(step)
 	}

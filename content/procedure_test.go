@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+
+	"quorumlab/internal/recovery"
 )
 
 func TestProceduresHaveEverySection(t *testing.T) {
@@ -19,14 +21,10 @@ func TestProceduresHaveEverySection(t *testing.T) {
 	}
 	for _, r := range procedures {
 		var sections []string
-		var stepHeadings string
 		for _, heading := range r.Page.Contents {
 			sections = append(sections, heading.ID)
-			for _, step := range heading.Children {
-				stepHeadings += step.Title
-			}
 		}
-		want := []string{"when-to-use-it", "what-you-need", "set-up-the-shell", "steps", "roll-back"}
+		want := []string{"when-to-use-it", "what-is-lost", "commands", "steps", "roll-back"}
 		if !slices.Equal(sections, want) {
 			t.Errorf("%s has the sections %v, want %v", r.File, sections, want)
 		}
@@ -36,19 +34,17 @@ func TestProceduresHaveEverySection(t *testing.T) {
 		if !strings.Contains(index.Page.HTML, r.Address()) {
 			t.Errorf("%s does not link to %s", index.File, r.Address())
 		}
-		for _, block := range r.Page.Code {
-			// Errors call a step by its name.
-			_, rest, isStep := strings.Cut(block.Text, "pipefail; step ")
-			if isStep && !strings.HasPrefix(rest, "rollback") {
-				if name := strings.Fields(rest)[0]; !strings.Contains(stepHeadings, "("+name+")") {
-					t.Errorf("%s: no heading names the step %s", r.File, name)
-				}
+		var steps []recovery.Step
+		for _, block := range Blocks(&Lesson{Page: r.Page}) {
+			if !strings.HasPrefix(block.Text, "bash "+recovery.FileName+" ") || strings.Count(block.Text, "\n") > 1 {
+				t.Errorf("%s: a block must be one command of the script: %s", r.File, block.Text)
 			}
-			for line := range strings.SplitSeq(block.Text, "\n") {
-				if len(line) > 112 {
-					t.Errorf("%s: this line would wrap on paper: %s", r.File, line)
-				}
+			if words := strings.Fields(block.Text); words[2] == "run" {
+				steps = append(steps, recovery.Steps(words[3])...)
 			}
+		}
+		if got := strings.Count(r.Page.HTML, "step-source"); got != len(steps) || got == 0 {
+			t.Errorf("%s shows the source of %d steps, but its commands run %d", r.File, got, len(steps))
 		}
 		for _, warning := range r.Rehearsal.Warnings(r.File) {
 			t.Error(warning)
@@ -56,13 +52,29 @@ func TestProceduresHaveEverySection(t *testing.T) {
 	}
 }
 
+func TestTheScriptAgreesWithThePages(t *testing.T) {
+	if want := "\nOLDEST_BEFORE_UPGRADE=" + Versions()["etcd.newest.from"] + "\n"; !strings.Contains(recovery.Script(), want) {
+		t.Errorf("the script lacks %q", want)
+	}
+}
+
 func TestABlockIncludesSteps(t *testing.T) {
-	page, err := Markdown("a.md", []byte("```sh step=rehearse-login,settings-api-servers\ncd\n```\n"))
+	page, err := Markdown("a.md", []byte("```sh step=rehearse-loss,lab-restore\ncd\n```\n"))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if block := page.Code[0]; !block.Run || !strings.HasPrefix(block.Text, "cd\nssh etcd-1\nAPI_SERVERS=") {
+	if block := page.Code[0]; !block.Run || !strings.HasPrefix(block.Text, "cd\netcdctl snapshot save") || !strings.Contains(block.Text, "TOKEN=") {
 		t.Errorf("got %+v", block)
+	}
+}
+
+func TestAStepCannotIncludeItself(t *testing.T) {
+	_, err := References(Folder{FS: fstest.MapFS{
+		"procedures/a.md": {Data: []byte("---\ntitle: T\nsummary: S\ntopology: stacked\n---\n{{step b}}\n")},
+		"steps/b.md":      {Data: []byte("\n{{step b}}\n")},
+	}})
+	if err == nil || !strings.Contains(err.Error(), "steps/b.md:2: the step b includes itself") {
+		t.Errorf("got %v", err)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"quorumlab/internal/etcdversion"
+	"quorumlab/internal/recovery"
 )
 
 //go:embed versions.yaml
@@ -21,6 +22,8 @@ var Versions = sync.OnceValue(func() map[string]string {
 		"etcd.newest.release": etcdversion.Newest.String(),
 		"etcd.newest":         etcdversion.Newest.Series(),
 		"etcd.previous":       etcdversion.Version{Minor: etcdversion.Newest.Minor - 1}.Series(),
+		"script.version":      recovery.Version(),
+		"script.checksum":     recovery.SHA256(),
 	}
 	if err := yaml.Unmarshal(versionsFile, &versions); err != nil {
 		panic(err) // the file is part of the program

@@ -42,8 +42,7 @@ steps:
         without a quorum.
       - >-
         Build a new cluster from the data on `{{third}}`, as in
-        [Recover without a quorum](/reference/recover-without-quorum/). With stacked etcd, use the shell settings of
-        [Restore three stacked nodes](/reference/restore-stacked-nodes/).
+        [Recover without a quorum](/reference/recover-without-quorum/).
 
 explain: |
   Two of the three data directories were empty, so those members tried to join as if they were new. Without a quorum,

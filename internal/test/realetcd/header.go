@@ -21,6 +21,7 @@ var setting = regexp.MustCompile(`\b([a-z][a-z-]*)=(\S*)`)
 type header struct {
 	world             recording.World
 	sites, roundTrips []string
+	topology          string
 	helpers           bool
 }
 
@@ -38,6 +39,12 @@ func parseHeader(line string) (*header, error) {
 	}
 	if err := sitespec.Apply(&h.world, h.sites, h.roundTrips); err != nil {
 		return nil, err
+	}
+	if h.topology != "" {
+		machines := Machines(h.topology, h.world.Members)
+		machines.Etcd = h.world.Etcd
+		h.world = machines
+		return h, nil
 	}
 	h.world.Members = cmp.Or(h.world.Members, defaultMembers)
 	return h, new(h.world).Check() // Check fills in defaults
@@ -60,6 +67,11 @@ func (h *header) set(name, value string) error {
 		case on:
 			h.world.TLS = &recording.TLS{}
 		}
+	case "topology":
+		h.topology = value
+		if value != recording.Kubeadm && value != recording.Stacked && value != recording.External {
+			return errors.New("expected kubeadm, stacked or external")
+		}
 	case "etcd":
 		return h.world.SetEtcd(value)
 	case "site":
@@ -81,10 +93,8 @@ func (h *header) set(name, value string) error {
 			h.world.ElectionMillis = number
 		}
 	case "seed", "flags": // notes on how to run the script with `quorumlab play`
-	case "topology":
-		return errors.New("only etcd runs on both sides, without machines")
 	default:
-		return errors.New("expected members, tls, helpers, etcd, site, rtt, fsync, heartbeat-interval or election-timeout")
+		return errors.New("expected members, tls, helpers, etcd, topology, site, rtt, fsync, heartbeat-interval or election-timeout")
 	}
 	return nil
 }
@@ -120,4 +130,24 @@ func (s *Script) layoutSettings() (text string) {
 		text += fmt.Sprint(" election-timeout=", w.ElectionMillis)
 	}
 	return text
+}
+
+// Machines returns the world of a topology. With another number of members than its own, it has that many machines that
+// run etcd under systemd, one control plane node and one worker.
+func Machines(topology string, members int) recording.World {
+	world := recording.World{Topology: topology}
+	if members == 0 || members == world.Size() {
+		world.Members = world.Size()
+		return world
+	}
+	world = recording.World{Members: members}
+	for i := 1; i <= members; i++ {
+		world.Layout = append(world.Layout, recording.Computer{
+			Name: fmt.Sprint("etcd-", i), IP: fmt.Sprint("10.0.0.", 10+i), Role: recording.EtcdOnly, Member: i,
+		})
+	}
+	world.Layout = append(world.Layout,
+		recording.Computer{Name: "controlplane-1", IP: "10.0.0.21", Role: recording.ControlPlane},
+		recording.Computer{Name: "node01", IP: "10.0.0.31", Role: recording.Worker})
+	return world
 }

@@ -13,6 +13,9 @@ import (
 // defaultFsync is the lab's.
 const defaultFsync = time.Millisecond
 
+// walFileBytes is etcd's wal.SegmentSizeBytes.
+const walFileBytes = 64_000_000
+
 // disk delays the fsync and fdatasync calls of a member, with seccomp_unotify(2). Unlike a tracer, that slows no other
 // call, and a change applies immediately. As in the lab, a call in progress keeps the delay that it began with.
 type disk struct {
@@ -41,8 +44,10 @@ func (d *disk) attach() error {
 		{Code: ifEqual, K: unix.SYS_FSYNC, Jt: 1},
 		{Code: ifEqual, K: unix.SYS_FDATASYNC, Jf: 1},
 		{Code: result, K: unix.SECCOMP_RET_USER_NOTIF},
-		// Without fallocate, etcd makes sparse WAL files, which saves 128 MB of memory per member.
-		{Code: ifEqual, K: unix.SYS_FALLOCATE, Jf: 1},
+		// If it cannot allocate them, etcd makes sparse WAL files, which saves 128 MB of memory per member.
+		{Code: ifEqual, K: unix.SYS_FALLOCATE, Jf: 3},
+		{Code: load, K: 40}, // the low half of the length, on a little-endian machine
+		{Code: ifEqual, K: walFileBytes, Jf: 1},
 		{Code: result, K: unix.SECCOMP_RET_ERRNO | uint32(unix.ENOTSUP)},
 		{Code: result, K: unix.SECCOMP_RET_ALLOW},
 	}

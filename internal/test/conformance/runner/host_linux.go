@@ -92,14 +92,20 @@ func onThread(f func() error) error {
 
 // do calls f on the host. The sockets and processes that f creates stay there, without privileges.
 func (h *host) do(f func() error) error {
+	return h.doPrivileged(func() error {
+		if err := dropPrivileges(); err != nil {
+			return err
+		}
+		return f()
+	})
+}
+
+func (h *host) doPrivileged(f func() error) error {
 	return onThread(func() error {
 		if err := unix.Setns(int(h.kernel.Load().namespace.Fd()), unix.CLONE_NEWNET); err != nil {
 			return err
 		}
 		if err := h.enterDisk(); err != nil {
-			return err
-		}
-		if err := dropPrivileges(); err != nil {
 			return err
 		}
 		return f()

@@ -47,7 +47,6 @@ type call struct {
 	*labServer
 	args, environ []string
 	flags         *pflag.FlagSet
-	from          *host
 	out, stderr   strings.Builder
 	exit          int // unless the subcommand returns an error
 }
@@ -64,7 +63,7 @@ var subcommands = map[string]func(*call) error{
 	"wait": (*call).wait, "until": (*call).until, "load": (*call).load,
 	"status": (*call).status, "members": (*call).list, "logs": (*call).logs,
 	"site": (*call).site, "measure": (*call).measure,
-	"power": (*call).power, "ssh": (*call).ssh, "systemctl": (*call).systemctl, "pgrep": (*call).pgrep,
+	"power": (*call).power,
 }
 
 // errUnsupported is for anything that the runner does not understand, since the lab may. It reaches the run's result
@@ -86,14 +85,14 @@ func (s *labServer) listen(h *host) error {
 			for {
 				conn, err := listener.Accept()
 				exitOn(err, 1)
-				go s.serve(conn, h)
+				go s.serve(conn)
 			}
 		}()
 		return os.WriteFile(programDir+"/lab", []byte(labProgram), 0o755)
 	})
 }
 
-func (s *labServer) serve(conn net.Conn, from *host) {
+func (s *labServer) serve(conn net.Conn) {
 	defer conn.Close()
 	request := bufio.NewReader(conn)
 	args := readList(request)
@@ -101,7 +100,6 @@ func (s *labServer) serve(conn net.Conn, from *host) {
 		args = []string{"help"}
 	}
 	c := &call{labServer: s, args: args[1:], environ: readList(request), flags: pflag.NewFlagSet("", pflag.ContinueOnError)}
-	c.from = from
 	err := errUnsupported
 	if run := subcommands[args[0]]; run != nil {
 		err = run(c)

@@ -157,7 +157,15 @@ func (c *call) flipBit(m *member, key string) error {
 		return c.ask(context.Background(), m, "Maintenance/Hash", &pb.HashRequest{}, &pb.HashResponse{})
 	}
 	damage := func() error { return overwrite(m.flag("data-dir")+"/member/snap/db", intact, damaged) }
-	return cmp.Or(commit(), m.do(damage), commit())
+	if m.system == nil {
+		return cmp.Or(commit(), m.do(damage), commit())
+	}
+	// A client is writing, so a commit could copy the intact page between reading the file and changing it.
+	frozen := func() error {
+		defer m.system.command("pkill", "-CONT", "-x", "etcd").Run()
+		return cmp.Or(m.system.command("pkill", "-STOP", "-x", "etcd").Run(), m.doPrivileged(damage))
+	}
+	return cmp.Or(commit(), frozen(), commit())
 }
 
 // overwrite replaces every copy in place, because bbolt's free pages hold older ones.

@@ -43,7 +43,7 @@ func (c *call) status() error {
 		fmt.Fprintln(table, fault)
 	}
 	for _, m := range c.members() {
-		if m.service != nil && m.off.Load() {
+		if m.system != nil && m.off.Load() {
 			fmt.Fprintf(table, "%s is down: no power\n", m.hostname)
 		} else if s := m.now(); s.process == nil && s.failure != "" {
 			fmt.Fprintf(table, "%s is down: %s\n", m.name, s.failure)

@@ -29,7 +29,7 @@ type member struct {
 	*host
 	disk     disk
 	defaults map[string]string // etcd's flags
-	service  *service          // only on the machine of a topology
+	system   *system           // only on the machine of a topology
 	// interrupted means that it was running when its site lost power.
 	interrupted atomic.Bool
 

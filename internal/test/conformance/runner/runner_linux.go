@@ -57,6 +57,13 @@ func runIn(ctx context.Context, cloneFlags uintptr, script *realetcd.Script, opt
 		GidMappings: []syscall.SysProcIDMap{{HostID: os.Getegid(), Size: 1}},
 		Setsid:      true,
 	}
+	if script.World.HasComputers() {
+		remove, err := allowMachines(cmd.SysProcAttr)
+		if err != nil {
+			return nil, err
+		}
+		defer remove()
+	}
 	stdin, inErr := cmd.StdinPipe()
 	stdout, outErr := cmd.StdoutPipe()
 	if err := cmp.Or(inErr, outErr, context.Cause(ctx)); err != nil {
@@ -141,18 +148,16 @@ func exitOn(err error, code int) {
 
 // boot starts the cluster, and the shell: on the first machine of a topology, and otherwise on the workstation.
 func (j *job) boot(network *network, lab *labServer) (_ *shell, err error) {
-	if j.Script.World.Topology == "" {
+	if !j.Script.World.HasComputers() {
 		if lab.cluster, err = bootCluster(network, j.Script.World, !j.Options.NoMaturity); err != nil {
 			return nil, err
 		}
 		if err := lab.listen(network.workstation); err != nil {
 			return nil, err
 		}
-		return openShell(network.workstation, "HOME="+home, "ETCDCTL_ENDPOINTS="+lab.endpoints())
+		return openShell(exec.Command, network.workstation.do, "HOME="+home, "ETCDCTL_ENDPOINTS="+lab.endpoints())
 	}
-	if err := installStandIns(); err != nil {
-		return nil, err
-	}
+	exitOn(findMachineTools(), exitUnavailable)
 	if lab.cluster, err = bootMachines(network, j.Script.World, j.Options.Version); err != nil {
 		return nil, err
 	}
@@ -161,7 +166,7 @@ func (j *job) boot(network *network, lab *labServer) (_ *shell, err error) {
 			return nil, err
 		}
 	}
-	return openShell(lab.members()[0].host, "HOME="+rootHome, "GOMAXPROCS=1")
+	return openShell(lab.members()[0].system.command, onThread, "HOME="+rootHome, "GOMAXPROCS=1")
 }
 
 func (j *job) run(network *network) error {

@@ -150,6 +150,15 @@ func findTools() error {
 	return nil
 }
 
+func findMachineTools() error {
+	for _, tool := range []string{"/lib/systemd/systemd", "/usr/sbin/sshd", "ssh", "nsenter", "setpriv", "openssl", "pgrep"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			return fmt.Errorf("%s is missing; run: make tools TOOLS=all", tool)
+		}
+	}
+	return nil
+}
+
 // dropPrivileges leaves the programs that this thread starts without capabilities, so they cannot undo the mounts.
 func dropPrivileges() error {
 	const noRootLocked = 0b11 // SECBIT_NOROOT and SECBIT_NOROOT_LOCKED

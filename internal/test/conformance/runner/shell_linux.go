@@ -35,17 +35,18 @@ type shell struct {
 	screen   *bufio.Reader
 }
 
-func openShell(h *host, environment ...string) (*shell, error) {
+// openShell creates bash with command, and starts it inside do.
+func openShell(command func(string, ...string) *exec.Cmd, do func(func() error) error, environment ...string) (*shell, error) {
 	master, terminal, err := openTerminal()
 	if err = cmp.Or(err, os.WriteFile("/etc/bashrc", []byte(bashrc), 0o644)); err != nil {
 		return nil, err
 	}
 	defer terminal.Close()
-	cmd := exec.Command("bash", "--noediting", "--rcfile", "/etc/bashrc", "-i")
+	cmd := command("bash", "--noediting", "--rcfile", "/etc/bashrc", "-i")
 	cmd.Env = append(environment, "PATH="+searchPath, "USER=learner", "LANG=C.UTF-8", "TERM=dumb")
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = terminal, terminal, terminal
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}
-	if err := h.do(cmd.Start); err != nil {
+	if err := do(cmd.Start); err != nil {
 		return nil, err
 	}
 	s := &shell{master, bufio.NewReader(io.LimitReader(master, maxOutput))}

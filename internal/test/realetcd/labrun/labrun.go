@@ -11,7 +11,7 @@ import (
 	"quorumlab/server/play"
 )
 
-// Run runs a script in a new simulation.
+// Run runs a script in a new simulation. If a line does not finish, it also returns the output so far.
 func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript, error) {
 	var observer realetcd.Observer
 	options := play.Options{World: s.World, Seed: seed, Host: host.Options{OnEvent: observer.See}}
@@ -30,7 +30,7 @@ func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript
 		}
 		for _, line := range block.Lines() {
 			if err := player.Line(line); err != nil {
-				return nil, err
+				return observer.Transcript, err
 			}
 		}
 	}

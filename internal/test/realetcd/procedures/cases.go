@@ -1,10 +1,12 @@
 package procedures
 
 import (
-	"fmt"
-	"regexp"
 	"slices"
+	"strconv"
 	"strings"
+
+	"quorumlab/internal/test/realetcd"
+	"quorumlab/lab/recording"
 )
 
 // expectation is what a case requires in addition to a safe end.
@@ -13,104 +15,114 @@ type expectation int
 const (
 	mayStop expectation = iota
 	mustFinish
-	mustStop
+	mustStop      // in a step, because the fault comes after the plan
+	mustRefuse    // in the plan
 	mustFailCheck // the cluster is damaged just before the final check, so no rollback follows
 )
 
 // Case is one run of a procedure.
 type Case struct {
 	*Procedure
+	// Condition may end in @TOPOLOGY or @TOPOLOGY:MEMBERS, for another cluster than the rehearsal's.
 	Condition string
-	// LabOnly means that the case breaks a command for Kubernetes, which real etcd's side does not run.
+	// LabOnly means that the case needs a part of Kubernetes, which the machines for real etcd do not run.
 	LabOnly bool
 	// oneRelease means that a second release of etcd would show nothing new.
 	oneRelease bool
 	expect     expectation
-	broken     []command // those that are made to fail
+	broken     []call // those that fail, or after which the script is killed
 }
 
 // Name is the procedure and the condition, such as back-up/full-disk.
 func (c *Case) Name() string { return c.ID + "/" + c.Condition }
 
-// conditions apply to every procedure, unless its fixture skips them. conditions.sh and Case.Script implement them.
+// fault is the condition without its cluster.
+func (c *Case) fault() string {
+	fault, _, _ := strings.Cut(c.Condition, "@")
+	return fault
+}
+
+func (c *Case) world() recording.World {
+	_, cluster, other := strings.Cut(c.Condition, "@")
+	if !other {
+		cluster = c.Rehearsal.Topology
+	}
+	topology, size, _ := strings.Cut(cluster, ":")
+	members, _ := strconv.Atoi(size)
+	return realetcd.Machines(topology, members)
+}
+
+// conditions apply to every procedure, unless its fixture skips them. harness/conditions.sh and Case.Script implement them.
 var conditions = []struct {
 	name   string
 	expect expectation
 }{
+	{"page", mustFinish},
 	{"healthy", mustFinish},
 	{"large", mustFinish},
 	{"restored-before", mustFinish},
 	{"mount-point", mustFinish},
+	{"authentication", mustFinish},
+	{"separate-wal", mustFinish},
+	{"second-operator", mustFinish},
 	{"repeat-each-step", mustFinish},
 	{"undo-and-redo", mustFinish},
 	{"isolated", mayStop},
 	{"host-fails", mayStop},
 	{"older-tool", mayStop},
 	{"disk-fills", mayStop},
-	{"missing-tool", mustStop},
-	{"full-disk", mustStop},
-	{"truncated-snapshot", mustStop},
+	{"missing-tool", mustRefuse},
+	{"full-disk", mustRefuse},
+	{"unknown-setting", mustRefuse},
 	{"check-member-down", mustFailCheck},
 	{"check-member-differs", mustFailCheck},
 	{"check-other-cluster", mustFailCheck},
 }
 
-// command is a place where a block calls a program that can fail, or a function that does.
-type command struct {
-	block  string
-	offset int // in bytes
-}
-
-var fallible = regexp.MustCompile(`(?:^ *|\$\(|[{;!] |&& |\b(?:if|elif|then|retry) )(` +
-	`ssh|scp|etcdctl|etcdutl|openssl|ctl|serves|status|data_hash|compare|verify|stage|roll|set_power|save_baseline|` +
-	`check_address|etcd_config|etcd_version|(?:stop|start)_etcd|(?:check|stop|start|await)_control_plane|move_manifest)\s`)
-
-// commands returns the first fallible command of each line.
-func commands(block string) (found []command) {
-	offset := 0
-	for line := range strings.Lines(block) {
-		if match := fallible.FindStringSubmatchIndex(line); match != nil {
-			found = append(found, command{block, offset + match[2]})
-		}
-		offset += len(line)
-	}
-	return found
-}
-
-// Cases returns the whole matrix. Each command of a block fails in the first procedure that has the block. The others
-// that share a step break only its last command, and so does the newest release.
+// Cases returns the whole matrix. Each call of a step fails in the first procedure that has the step. The others that
+// share the step break only its last call, and so does the newest release.
 func Cases(procedures []*Procedure) (cases []*Case) {
 	seen := map[string]bool{}
-	// This one comes first, because it reaches every line of the shared blocks.
+	// This one comes first, because it makes every call of the shared steps.
 	first := max(0, slices.IndexFunc(procedures, func(p *Procedure) bool { return p.ID == "restore-three-members" }))
 	for _, p := range slices.Concat(procedures[first:], procedures[:first]) {
 		cases = append(cases, p.conditionCases()...)
-		for i, block := range slices.Concat(p.setup, p.steps) {
-			name := stepName(block)
-			breakable := commands(block)
-			switch {
-			case name != "" && seen[block]:
-				breakable = breakable[len(breakable)-1:]
-			case name != "":
-			case seen[block] || !strings.Contains(block, "() "):
-				continue
-			default:
-				name = fmt.Sprint("setup", i+1)
+		for _, step := range p.steps {
+			calls := p.callsOf(step)
+			if len(calls) == 0 {
+				continue // TestCallsAreCurrent reports it
 			}
-			seen[block] = true
-			for n, cmd := range breakable {
-				line := 1 + strings.Count(block[:cmd.offset], "\n")
-				cases = append(cases, &Case{
-					Procedure:  p,
-					Condition:  fmt.Sprintf("fail-%s-%d", name, line),
-					LabOnly:    strings.Contains(block, "kube-apiserver"),
-					oneRelease: stepName(block) == "" || n < len(breakable)-1,
-					broken:     []command{cmd},
-				})
+			everywhere := slices.DeleteFunc(slices.Clone(calls), call.isForKubernetes)
+			labOnly := len(everywhere) == 0
+			last := lastCall(calls)
+			for _, one := range calls {
+				if one == last || !seen[one.String()] {
+					cases = append(cases, &Case{
+						Procedure: p, Condition: "fail-" + step + "-" + one.name,
+						LabOnly: one.isForKubernetes(), oneRelease: one != last, broken: []call{one},
+					})
+				}
+				seen[one.String()] = true
 			}
+			cases = append(cases,
+				&Case{Procedure: p, Condition: "kill-" + step, LabOnly: labOnly, expect: mustFinish, broken: calls},
+				&Case{Procedure: p, Condition: "kill-and-undo-" + step, LabOnly: labOnly, oneRelease: true, broken: []call{last}})
+		}
+		if calls := p.callsOf("rollback"); len(calls) > 0 {
+			cases = append(cases, &Case{Procedure: p, Condition: "undo-killed", expect: mustFinish, broken: calls})
 		}
 	}
 	return cases
+}
+
+// lastCall prefers one that real etcd's machines also get.
+func lastCall(calls []call) call {
+	for _, c := range slices.Backward(calls) {
+		if !c.isForKubernetes() {
+			return c
+		}
+	}
+	return calls[len(calls)-1]
 }
 
 func (p *Procedure) conditionCases() (cases []*Case) {
@@ -120,18 +132,19 @@ func (p *Procedure) conditionCases() (cases []*Case) {
 		}
 		c := &Case{Procedure: p, Condition: condition.name, expect: condition.expect}
 		if c.Condition == "repeat-each-step" {
-			for _, block := range p.steps {
-				breakable := commands(block)
-				c.broken = append(c.broken, breakable[len(breakable)-1])
+			for _, step := range p.steps {
+				if calls := p.callsOf(step); len(calls) > 0 {
+					c.broken = append(c.broken, lastCall(calls))
+				}
 			}
 		}
 		cases = append(cases, c)
 	}
-	for _, name := range p.declared("finishes") {
-		cases = append(cases, &Case{Procedure: p, Condition: name, expect: mustFinish})
-	}
-	for _, name := range p.declared("stops") {
-		cases = append(cases, &Case{Procedure: p, Condition: name, expect: mustStop})
+	for expect, key := range []string{mustFinish: "finishes", mustStop: "stops", mustRefuse: "refuses"} {
+		for _, name := range p.declared(key) {
+			labOnly := slices.Contains(p.declared("lab-only"), name)
+			cases = append(cases, &Case{Procedure: p, Condition: name, LabOnly: labOnly, expect: expectation(expect)})
+		}
 	}
 	return cases
 }

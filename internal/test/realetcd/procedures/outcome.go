@@ -8,30 +8,23 @@ import (
 	"quorumlab/internal/test/realetcd"
 )
 
-// Outcome is the NAME=VALUE fields that t_report in harness.sh prints, and whether a step said STOP.
+// Outcome is the NAME=VALUE fields that t_report in harness/run.sh prints.
 type Outcome string
 
-var (
-	reportLine = regexp.MustCompile(`(?m)^RESULT (.*)$`)
-	stopLine   = regexp.MustCompile(`STOP: the step (\S+) `)
-)
+var reportLine = regexp.MustCompile(`(?m)^RESULT (.*)$`)
 
 // OutcomeOf reads a run's output.
 func OutcomeOf(run realetcd.Transcript) Outcome {
-	output := run.Output()
-	report := reportLine.FindStringSubmatch(output)
+	report := reportLine.FindStringSubmatch(run.Output())
 	if report == nil {
 		return ""
 	}
-	outcome := Outcome(report[1])
-	if stop := stopLine.FindStringSubmatch(output); stop != nil && stop[1] == outcome.field("stopped") {
-		outcome += " visible=yes"
-	}
-	return outcome
+	return Outcome(strings.TrimSpace(report[1]))
 }
 
+// field returns the last value, so that "wrong" outweighs "right".
 func (o Outcome) field(name string) string {
-	for word := range strings.FieldsSeq(string(o)) {
+	for _, word := range slices.Backward(strings.Fields(string(o))) {
 		if value, found := strings.CutPrefix(word, name+"="); found {
 			return value
 		}
@@ -43,12 +36,14 @@ func (o Outcome) field(name string) string {
 func (o Outcome) Finished() bool { return o.field("stopped") == "no" }
 
 // blocksRollback lists the conditions that may have to be repaired before a rollback can finish.
-var blocksRollback = []string{"isolated", "host-fails", "disk-fills", "missing-tool"}
+var blocksRollback = []string{"isolated", "host-fails", "disk-fills"}
 
 // Problem says why an outcome is unacceptable, or returns "".
 func (c *Case) Problem(o Outcome) string {
-	passed := o.field("check") == "passed"
-	needsRollback := !o.Finished() || strings.HasPrefix(c.Condition, "undo-")
+	stopped := o.field("stopped")
+	isUndo := strings.HasPrefix(c.Condition, "undo-")
+	needsRollback := !o.Finished() || isUndo
+	endsWithRun := o.Finished() && (!isUndo || c.Condition == "undo-and-redo")
 	switch {
 	case o == "":
 		return "the script printed no result"
@@ -56,19 +51,21 @@ func (c *Case) Problem(o Outcome) string {
 		return "the test could not set up its condition, or one of its own checks failed"
 	case len(c.broken) > 0 && o.field("broke") != "yes":
 		return "the command that was to fail did not run"
-	case passed && o.field("data") != "right":
-		return "the final check passed, but the cluster is not right"
-	case o.Finished() && !passed:
-		return "the final check did not run"
-	case !o.Finished() && o.field("visible") != "yes":
+	case endsWithRun && o.field("data") != "right":
+		return "the run finished, but the cluster is not right"
+	case endsWithRun && o.field("writes") != "right":
+		return "the acknowledged writes differ from what the plan said"
+	case stopped == "silently":
 		return "a step failed without saying STOP"
-	case o.field("continued") != "":
-		return "a later step ran after the stop"
 	case !o.Finished() && c.expect == mustFinish:
 		return "the procedure must finish"
-	case o.Finished() && c.expect == mustStop:
-		return "the procedure must stop"
-	case c.expect == mustFailCheck && o.field("stopped") != c.finalCheck():
+	case c.expect == mustStop && (o.Finished() || stopped == "plan"):
+		return "a step must stop"
+	case c.expect == mustRefuse && stopped != "plan":
+		return "the plan must refuse"
+	case c.expect == mustRefuse && o.field("reason") != "":
+		return "the plan refused for another reason"
+	case c.expect == mustFailCheck && stopped != c.finalCheck():
 		return "the final check must be the first step that fails"
 	case c.expect == mustFailCheck:
 		return ""
@@ -84,9 +81,8 @@ func (c *Case) Problem(o Outcome) string {
 
 // Disagreement compares two acceptable outcomes, and returns "" if they agree.
 func (c *Case) Disagreement(lab, etcd Outcome) string {
-	// The reference page on differences lists both: the lab's etcd exits as soon as its disk is full, and its older
-	// etcdctl has the present output.
-	if c.Condition == "disk-fills" || c.Condition == "older-tool" && strings.Contains(c.fixture, "TOOL=etcdctl") {
+	// The reference page on differences lists it: the lab's etcd exits as soon as its disk is full.
+	if c.Condition == "disk-fills" {
 		return ""
 	}
 	if lab.field("stopped") != etcd.field("stopped") {

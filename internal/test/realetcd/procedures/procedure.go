@@ -1,5 +1,5 @@
 // Package procedures breaks the production procedures in every way that docs/develop/real-etcd.md lists, and judges how each run
-// ends. The same scripts run in the lab and on real etcd, and their commands are the blocks of the published pages.
+// ends. The same cases run in the lab and on real etcd, with the script that the site offers.
 package procedures
 
 import (
@@ -7,34 +7,42 @@ import (
 	"fmt"
 	"io/fs"
 	"regexp"
-	"slices"
 	"strings"
 
 	"quorumlab/content"
+	"quorumlab/internal/recovery"
 )
 
-//go:embed harness.sh conditions.sh fixtures/*.sh
+//go:embed harness/*.sh fixtures/*.sh calls.txt
 var scripts embed.FS
 
-// Procedure is a page whose blocks are sorted by their purpose.
+func embedded(name string) string {
+	text, _ := scripts.ReadFile(name) // parse has checked the names that a page or a fixture chooses
+	return string(text)
+}
+
+// Procedure is a page, with what the harness must know about it.
 type Procedure struct {
 	*content.Reference
-	setup    []string // settings and functions
-	fault    string   // the block of the rehearsal that creates the need for the procedure
-	steps    []string
-	rollback []string
-	fixture  string // what the harness must know about this procedure
+	fixture string
+	steps   []string // of all the script's procedures that the page runs
+	calls   []call
 }
 
-var stepLine = regexp.MustCompile(`(?m)^  set -euo pipefail; step ([a-z-]+)`)
-
-// stepName returns "" for a block that is not a step.
-func stepName(block string) string {
-	if match := stepLine.FindStringSubmatch(block); match != nil {
-		return match[1]
-	}
-	return ""
+// call is a program or a remote function that a step calls.
+type call struct {
+	step, name string
+	many       bool // it goes to several hosts
 }
+
+func (c call) String() string { return c.step + ":" + c.name }
+
+// isForKubernetes reports whether only a control plane gets the call. The machines for real etcd have none.
+func (c call) isForKubernetes() bool {
+	return c.name == "host_move_manifests" || c.name == "host_api_is_ready"
+}
+
+var runCommand = regexp.MustCompile(`^bash etcd-recover.sh run ([a-z-]+)`)
 
 // Load reads the procedures of a content directory.
 func Load(dir fs.FS) ([]*Procedure, error) {
@@ -62,40 +70,59 @@ func parse(r *content.Reference) (*Procedure, error) {
 		return nil, fmt.Errorf("internal/test/realetcd/procedures has no fixture for it: %w", err)
 	}
 	p := &Procedure{Reference: r, fixture: string(fixture)}
+	for _, name := range p.declared("includes") {
+		shared, err := scripts.ReadFile("harness/" + name + ".sh")
+		if err != nil {
+			return nil, err
+		}
+		p.fixture = string(shared) + p.fixture
+	}
 	for _, block := range content.Blocks(r.Rehearsal) {
-		switch name := stepName(block.Text); {
-		case name == "" && len(p.steps) > 0:
-			return nil, fmt.Errorf("this block must begin a step, or come before the first:\n%s", block.Text)
-		case name == "":
-			p.setup = append(p.setup, block.Text)
-		case name == "rollback" || len(p.rollback) > 0:
-			p.rollback = append(p.rollback, block.Text)
-		default:
-			p.steps = append(p.steps, block.Text)
+		if match := runCommand.FindStringSubmatch(block.Text); match != nil {
+			for _, step := range recovery.Steps(match[1]) {
+				p.steps = append(p.steps, step.Name)
+			}
 		}
 	}
-	if len(p.setup) == 0 || p.finalCheck() == "" || len(p.rollback) == 0 {
-		return nil, fmt.Errorf("a procedure needs settings, and steps named verify and rollback")
+	if len(p.steps) == 0 {
+		return nil, fmt.Errorf("no block runs a procedure of %s", recovery.FileName)
 	}
-	last := len(p.setup) - 1
-	p.fault = p.setup[last]
-	p.setup = p.setup[:last]
+	for _, word := range valuesOf(embedded("calls.txt"), r.ID+": ") {
+		step, name, _ := strings.Cut(word, ":")
+		name, many := strings.CutSuffix(name, "*")
+		p.calls = append(p.calls, call{step, name, many})
+	}
 	return p, nil
 }
 
-// finalCheck returns the name of the last step that verifies.
+// finalCheck returns the name of the first step that verifies.
 func (p *Procedure) finalCheck() string {
-	for _, block := range slices.Backward(p.steps) {
-		if name := stepName(block); strings.HasPrefix(name, "verify") {
-			return name
+	for _, step := range p.steps {
+		if strings.HasPrefix(step, "verify") {
+			return step
 		}
 	}
 	return ""
 }
 
-// declared returns the words of the fixture's comment "# KEY: …".
-func (p *Procedure) declared(key string) []string {
-	_, rest, _ := strings.Cut("\n"+p.fixture, "\n# "+key+": ")
-	line, _, _ := strings.Cut(rest, "\n")
-	return strings.Fields(line)
+// callsOf returns the calls of a step, or of the rollback.
+func (p *Procedure) callsOf(step string) (calls []call) {
+	for _, c := range p.calls {
+		if c.step == step {
+			calls = append(calls, c)
+		}
+	}
+	return calls
+}
+
+// declared returns the words of the fixture's comments "# KEY: …".
+func (p *Procedure) declared(key string) []string { return valuesOf(p.fixture, "# "+key+": ") }
+
+func valuesOf(text, prefix string) (words []string) {
+	for line := range strings.Lines(text) {
+		if rest, found := strings.CutPrefix(line, prefix); found {
+			words = append(words, strings.Fields(rest)...)
+		}
+	}
+	return words
 }

@@ -51,9 +51,10 @@ func TestEveryStepHasStoppedOnEachRelease(t *testing.T) {
 	}
 	for _, c := range cases {
 		for _, version := range c.Versions() {
-			for _, block := range c.steps {
-				if c.Condition == "healthy" && !stopped[[3]string{c.ID, version, stepName(block)}] {
-					t.Errorf("no run of %s on etcd %s stopped at %s", c.ID, version, stepName(block))
+			for _, step := range c.steps {
+				needsKubernetes := !slices.ContainsFunc(c.callsOf(step), func(one call) bool { return !one.isForKubernetes() })
+				if c.Condition == "healthy" && !needsKubernetes && !stopped[[3]string{c.ID, version, step}] {
+					t.Errorf("no run of %s on etcd %s stopped at %s", c.ID, version, step)
 				}
 			}
 		}
@@ -76,33 +77,36 @@ func TestReleasesAreThoseThatAreBuilt(t *testing.T) {
 func TestAnUnsafeRecordRemovesTheTestedLine(t *testing.T) {
 	cases, records := load(t)
 	before := records.Verified(cases)
-	records[find(t, cases, "back-up/large").Key(Releases()[2])] = "stopped=no check=passed data=wrong"
+	records[find(t, cases, "back-up/large").Key(Releases()[2])] = "stopped=no data=wrong"
 	if !strings.Contains(before, "back-up") || strings.Contains(records.Verified(cases), "back-up") {
 		t.Errorf("before:\n%safter:\n%s", before, records.Verified(cases))
 	}
 }
 
 func TestOnlyTwoEndsAreAccepted(t *testing.T) {
-	const stop = "STOP: the step swap of run did not finish.\nRESULT stopped=swap "
+	const finished, stop = "RESULT stopped=no data=right writes=right ", "RESULT stopped=swap "
 	cases, _ := load(t)
 	for _, test := range []struct{ condition, output, want string }{
-		{"isolated", "RESULT stopped=no check=passed data=right", ""},
-		{"isolated", stop + "check=failed back=right", ""},
-		{"isolated", stop + "check=failed repaired=first back=right", ""},
+		{"isolated", finished, ""},
+		{"isolated", stop + "back=right", ""},
+		{"isolated", stop + "back=right repaired=first", ""},
 		{"isolated", "", "no result"},
-		{"isolated", "RESULT stopped=no check=passed data=wrong data=right", "not right"},
-		{"isolated", "RESULT stopped=no check=passed harness=failed data=right", "could not set up"},
-		{"isolated", "RESULT stopped=swap check=failed back=right", "without saying STOP"},
-		{"isolated", stop + "check=passed data=wrong back=right", "not right"},
-		{"isolated", stop + "check=failed back=wrong", "did not bring back"},
-		{"isolated", stop + "check=failed continued=start back=right", "later step"},
-		{"isolated", stop + "check=failed meanwhile=wrong back=right", "outage"},
-		{"full-disk", stop + "check=failed repaired=first back=right", "first time"},
-		{"full-disk", "RESULT stopped=no check=passed data=right", "must stop"},
-		{"healthy", stop + "check=failed back=right", "must finish"},
-		{"undo-and-redo", "RESULT stopped=no check=passed back=wrong data=right", "did not bring back"},
-		{"repeat-each-step", "RESULT stopped=no check=passed data=right", "did not run"},
-		{"check-member-down", "RESULT stopped=no check=passed data=right", "final check must"},
+		{"isolated", finished + "data=wrong", "not right"},
+		{"isolated", "RESULT stopped=no writes=right", "not right"},
+		{"isolated", finished + "writes=wrong", "acknowledged writes"},
+		{"isolated", finished + "harness=failed", "could not set up"},
+		{"isolated", "RESULT stopped=silently back=right", "without saying STOP"},
+		{"isolated", stop + "back=wrong", "did not bring back"},
+		{"isolated", stop + "back=right meanwhile=wrong", "outage"},
+		{"older-tool", stop + "back=right repaired=first", "first time"},
+		{"full-disk", "RESULT stopped=plan back=right", ""},
+		{"full-disk", "RESULT stopped=plan back=right reason=wrong", "another reason"},
+		{"full-disk", stop + "back=right", "plan must refuse"},
+		{"snapshot-changes", finished, "must stop"},
+		{"healthy", stop + "back=right", "must finish"},
+		{"undo-and-redo", finished + "back=wrong", "did not bring back"},
+		{"kill-swap", finished, "did not run"},
+		{"check-member-down", finished, "final check must"},
 	} {
 		got := find(t, cases, "restore-three-members/"+test.condition).Problem(OutcomeOf(realetcd.Transcript{{Output: test.output}}))
 		if !strings.Contains(got, test.want) || (got == "") != (test.want == "") {
@@ -111,36 +115,32 @@ func TestOnlyTwoEndsAreAccepted(t *testing.T) {
 	}
 }
 
-// Each row takes safeguards out of a page. The harness must notice what then happens to the cluster.
-func TestUnsafeProceduresAreFound_slow(t *testing.T) {
+// Each row takes a safeguard out of the script. The harness must notice what then happens to the cluster.
+func TestUnsafeScriptsAreFound_slow(t *testing.T) {
 	cases, _ := load(t)
-	for _, test := range []struct {
-		name  string
-		edits []string
-		want  string
-	}{
-		{"restore-one-member/restored-since", []string{"highest=$current", ":"}, "not right"},
-		{"restore-three-members/isolated", []string{"start_etcd $host; else", ":; else"}, "did not bring back"},
-		{"restore-one-member/older-tool", []string{"step prepare $PREPARE_AFTER", "step prepare any"}, "later step"},
-		{"replace-member/check-member-differs", []string{"${first:=$hash}", "$hash"}, "not right"},
-		{"recover-without-quorum/corrupt-survivor", []string{"diff $WORK/hash -", "cat"}, "not right"},
-		{"replace-member/duplicate-address", []string{"check_address $host", ":"}, "must stop"},
-		{"upgrade-etcd/new-run-halfway", []string{"/root/*/changed", "/none"}, "own checks failed"},
-		{"rotate-certificates/damaged-after-check", []string{"retry serves", ": serves", "if ! serves $host", "if false",
-			"start_etcd $1", "[ $1 = etcd-3 ] || start_etcd $1"}, "outage"},
+	for _, test := range []struct{ name, old, new, want string }{
+		{"recover-without-quorum/crashed-survivor", `if has "$host" log; then$`, `if false; then`, "not right"},
+		{"restore-three-members/snapshot-has-other-users", `^has_root_role() {`, `& return;`, "must refuse"},
+		{"replace-member/separate-wal", `! has "$1" separate-wal ||`, `true ||`, "must finish"},
+		{"replace-member/majority-started-empty", `-z $discarded ]]`, `-z "" ]]`, "not right"},
+		{"rotate-certificates/no-client-auth", `^    check_gateway .*`, ``, "must refuse"},
+		{"upgrade-etcd/removed-flag", `^    check_new_binary .*`, ``, "must refuse"},
+		{"restore-one-member/restored-since", `highest + BUMP`, `${FACT["run data-revision"]} + BUMP`, "not right"},
+		{"restore-one-member/healthy", `after revision $revision,`, `after revision $((revision + 1)),`, "acknowledged writes"},
+		{"restore-three-members/fail-start-get", `^      reinstate "$host"`, `:`, "did not bring back"},
+		{"restore-three-members/second-operator", `flock -w 2 9`, `true`, "own checks failed"},
+		{"replace-member/check-member-differs", `-z $DIFFERING ]] || fail`, `-z "" ]] || fail`, "not right"},
+		{"recover-without-quorum/corrupt-survivor@external:5", `$own != "$newest"`, `-n ""`, "must refuse"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			c := *find(t, cases, test.name)
 			c.Procedure = new(*c.Procedure)
-			for _, blocks := range []*[]string{&c.setup, &c.steps, &c.rollback} {
-				*blocks = slices.Clone(*blocks)
-				for i, block := range *blocks {
-					(*blocks)[i] = strings.NewReplacer(test.edits...).Replace(block)
-				}
-			}
+			c.fixture += "cp etcd-recover.sh safe.sh\nsed -i 's#" + test.old + "#" + test.new + "#' etcd-recover.sh\n" +
+				"cmp etcd-recover.sh safe.sh && echo RESULT unchanged\n"
 			native.Check(t, 1, func(start native.Starter, seed uint64) []string {
-				if outcome, _ := runInLab(&c, start, seed); !strings.Contains(c.Problem(outcome), test.want) {
-					return []string{"want the problem " + test.want + ", got " + c.Problem(outcome) + ": " + string(outcome)}
+				outcome, output := runInLab(&c, start, seed)
+				if outcome == "unchanged" || !strings.Contains(c.Problem(outcome), test.want) {
+					return []string{"want the problem " + test.want + ", got " + c.Problem(outcome) + ": " + string(outcome), output}
 				}
 				return nil
 			})

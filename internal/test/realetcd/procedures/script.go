@@ -2,10 +2,12 @@ package procedures
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"quorumlab/content"
+	"quorumlab/internal/recovery"
 	"quorumlab/internal/test/realetcd"
 	"quorumlab/lab/recording"
 )
@@ -30,80 +32,134 @@ func (c *Case) Versions() []string {
 // InLab is the version of a run in the lab, which also has Kubernetes.
 const InLab = "lab"
 
-// Script returns what is typed. It enters every step, even after one has stopped, as someone does who misses an error.
+var functionName = regexp.MustCompile(`(?m)^([a-z_]+)\(\) `)
+
+// Script returns what is typed.
 func (c *Case) Script(version string) *realetcd.Script {
-	var text strings.Builder
-	for _, block := range c.setup {
-		text.WriteString(c.withFailure(block))
+	harness := c.variables(version)
+	for _, name := range []string{"cluster", "conditions", "calls", "run"} {
+		harness += embedded("harness/" + name + ".sh")
 	}
-	older := Releases()[0]
-	if version != InLab {
-		older = Releases()[slices.Index(Releases(), version)-1]
-		text.WriteString("API_SERVERS= LOST_API_SERVERS=\n")
+	harness += c.fixture + "export -f"
+	for _, match := range functionName.FindAllStringSubmatch(harness, -1) {
+		harness += " " + match[1]
 	}
-	fmt.Fprintf(&text, "CONDITION=%s FINAL_CHECK=%s\n", c.Condition, c.finalCheck())
-	fmt.Fprintf(&text, "OLDER=%s NEWEST=%s\n", older, Releases()[2])
-	for _, file := range []string{"harness.sh", "conditions.sh"} {
-		script, _ := scripts.ReadFile(file) // embedded
-		text.Write(script)
+	text := c.installation(version) + harness + "\n"
+	if c.Condition == "page" {
+		text += c.pageText(version)
+	} else {
+		text += c.settings(version) + "t_prepare\nt_must t_fault\nt_at steps\n" + c.runText(version)
 	}
-	text.WriteString(c.fixture + "t_before_fault\n" + c.fault + "t_before_steps\n" + c.stepsText())
-	switch {
-	case c.Condition == "undo-and-redo":
-		text.WriteString(c.rollbackText() + "t_judge_rollback\nt_again\n" + c.stepsText())
-	case strings.HasPrefix(c.Condition, "undo-"): // the first rollback must stop, and the second must work
-		text.WriteString("t_at undo\n" + c.rollbackText() + "t_must test $BACK = failed\nt_at refused\n")
-		text.WriteString(c.rollbackText() + "t_judge_rollback\n")
-	case c.Condition == "three-runs":
-		text.WriteString(strings.Repeat("t_again\n"+c.stepsText(), 2))
-	case c.expect != mustFailCheck:
-		text.WriteString("if t_has_stopped; then\n" + c.rollbackText() + "fi\n")
-		text.WriteString("if t_repair_for_rollback; then\n" + c.rollbackText() + "fi\n")
-		text.WriteString("[ $STOPPED = no ] || t_judge_rollback\n")
-	}
-	text.WriteString("t_report\n")
 	return &realetcd.Script{
 		Name:     c.Name(),
-		World:    recording.World{Topology: c.Rehearsal.Topology, Members: c.Rehearsal.Members},
-		Blocks:   []realetcd.Block{{File: c.Name(), Line: 1, Text: text.String()}},
+		World:    c.world(),
+		Blocks:   []realetcd.Block{{File: c.Name(), Line: 1, Text: text + "t_report\n"}},
 		Scenario: true,
 	}
 }
 
-func (c *Case) stepsText() string {
-	var text strings.Builder
-	for i, block := range c.steps {
-		if c.Condition == "earlier-steps-again" && stepName(block) == c.finalCheck() {
-			for _, earlier := range c.steps[:i-1] {
-				text.WriteString(earlier + "t_must test $? != 0\n")
-			}
+// hosts returns the machines that run etcd, and the control plane nodes.
+func (c *Case) hosts() (members, controlPlane []string) {
+	world := c.world()
+	for _, computer := range world.Computers() {
+		if computer.Member > 0 {
+			members = append(members, computer.Name)
 		}
-		if c.Condition == "new-run-halfway" && stepName(block) == c.finalCheck() {
-			text.WriteString("RUN+=-next\n" + c.steps[0] + c.rollback[0] + "t_must test $? != 0\nRUN=${RUN%-next}\n")
+		if computer.Role == recording.ControlPlane {
+			controlPlane = append(controlPlane, computer.Name)
 		}
-		fmt.Fprintf(&text, "t_before_step %s\n%s", stepName(block), c.withFailure(block))
-		if c.Condition == "repeat-each-step" {
-			text.WriteString(block)
-		}
-		fmt.Fprintf(&text, "t_after_step %s $?\n", stepName(block))
 	}
-	return text.String()
+	return members, controlPlane
 }
 
-func (c *Case) rollbackText() string {
-	text := "BACK=ran\n"
-	for _, block := range c.rollback {
-		text += block + "[ $? = 0 ] || BACK=failed\n"
+func isDownload(block content.Block) bool { return strings.Contains(block.Text, "curl -fsSLO") }
+
+// installation logs in and gets the script. A real run begins on the first machine, which has the tools and no mirror.
+func (c *Case) installation(version string) string {
+	if version != InLab {
+		return "cp /opt/" + recovery.FileName + " .\n"
+	}
+	members, _ := c.hosts()
+	blocks := content.Blocks(c.Rehearsal)
+	return "ssh " + members[0] + "\n" + blocks[slices.IndexFunc(blocks, isDownload)].Text
+}
+
+func (c *Case) variables(version string) string {
+	members, controlPlane := c.hosts()
+	platform, group, release := "systemd", "", Releases()[1]
+	if members[0] == controlPlane[0] {
+		platform = "pod"
+	}
+	if version != InLab {
+		controlPlane = nil
+		group = "-"
+		release = version
+	}
+	return fmt.Sprintf("export MACHINES='%s' API_HOSTS='%s' PLATFORM=%s PROCESS_GROUP=%s CONDITION=%s\n",
+		strings.Join(members, " "), strings.Join(controlPlane, " "), platform, group, c.fault()) +
+		fmt.Sprintf("export SECOND_STEP=%s THIRD_STEP=%s FINAL_CHECK=%s\n", c.steps[1], c.steps[2], c.finalCheck()) +
+		fmt.Sprintf("export RELEASE=%s OLDER=%s OLDEST=%s NEWEST=%s\n",
+			release, Releases()[slices.Index(Releases(), release)-1], Releases()[0], Releases()[2])
+}
+
+func (c *Case) settings(version string) string {
+	members, controlPlane := c.hosts()
+	text := "echo \"HOSTS='$MACHINES'\" > etcd-recover.conf\nt_setting WAIT 40\n" +
+		"ETCDCTL_CACERT=$PKI/ca.crt ETCDCTL_CERT=$PKI/healthcheck-client.crt ETCDCTL_KEY=$PKI/healthcheck-client.key\n"
+	if version == InLab && members[0] != controlPlane[0] {
+		text += "t_setting API_SERVERS " + strings.Join(controlPlane, ",") + "\n"
 	}
 	return text
 }
 
-// withFailure is the only change that a test makes to a page's commands.
-func (c *Case) withFailure(block string) string {
-	for _, cmd := range c.broken {
-		if cmd.block == block {
-			return block[:cmd.offset] + "t_break " + block[cmd.offset:]
+// pageText types the rehearsal's own blocks, up to its rollback.
+func (c *Case) pageText(version string) string {
+	blocks := content.Blocks(c.Rehearsal)
+	text := "t_prepare\n"
+	for _, block := range blocks[slices.IndexFunc(blocks, isDownload)+1:] {
+		arguments, isScript := strings.CutPrefix(block.Text, "bash "+recovery.FileName+" ")
+		switch {
+		case arguments == "rollback\n":
+		case isScript:
+			text += "t_must t_script " + arguments
+		case version != InLab && strings.Contains(block.Text, "API_SERVERS"):
+			text += block.Text + "t_setting API_SERVERS none\n"
+		default:
+			text += block.Text
 		}
 	}
-	return block
+	return text + "t_judge_run\n"
+}
+
+func (c *Case) runText(version string) string {
+	var points []string
+	for _, one := range c.broken {
+		if version == InLab || !one.isForKubernetes() {
+			points = append(points, one.String())
+		}
+	}
+	list := strings.Join(points, " ")
+	const finish = "[ $STOPPED != no ] || t_at finished\nt_judge_run\n"
+	switch fault := c.fault(); {
+	case fault == "healthy":
+		return "t_must t_look_first\nt_run\n" + finish
+	case fault == "repeat-each-step":
+		return "t_interrupt FAIL_AT " + list + "\n" + finish
+	case fault == "undo-and-redo":
+		return "t_must t_run\nt_undo\nt_judge_rollback\nt_must t_again\nt_run\n" + finish
+	case fault == "undo-killed":
+		return "t_must t_run\nt_interrupt_undo " + list + "\nt_judge_rollback\n"
+	case strings.HasPrefix(fault, "undo-"): // the first rollback must stop, and the second must work
+		return "t_must t_run\nt_at undo\nt_undo\nt_must test $BACK = failed\nt_at refused\nt_undo\nt_judge_rollback\n"
+	case strings.HasPrefix(fault, "kill-and-undo-"):
+		return "KILL_AT=" + list + "\nt_run\nKILL_AT=\nt_judge_run\nt_judge_stop\n"
+	case strings.HasPrefix(fault, "kill-"):
+		return "t_interrupt KILL_AT " + list + "\n" + finish
+	case strings.HasPrefix(fault, "fail-"):
+		spare := map[bool]string{true: "yes"}[c.broken[0].many]
+		return "FAIL_AT=" + list + " SPARE=" + spare + "\nt_run\n" + finish + "t_judge_stop\n"
+	case c.expect == mustFailCheck:
+		return "t_run\n" + finish
+	}
+	return "t_run\n" + finish + "t_judge_stop\n"
 }

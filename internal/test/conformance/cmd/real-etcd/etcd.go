@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"flag"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/conformance/runner"
 	"quorumlab/internal/test/realetcd"
+	"quorumlab/internal/test/realetcd/procedures"
 )
 
 // etcdSide runs scripts on real etcd, a limited number at a time.
@@ -55,7 +57,17 @@ func releaseDir(release string) (string, error) {
 
 func (e *etcdSide) run(ctx context.Context, script *realetcd.Script) (*runner.Result, error) {
 	options := e.options
-	if options.Releases == nil {
+	if script.World.HasComputers() {
+		options.Version = cmp.Or(options.Version, script.World.EtcdRelease())
+		options.Releases = map[string]string{}
+		for _, release := range procedures.Releases() {
+			dir, err := releaseDir(release)
+			if err != nil {
+				return nil, err
+			}
+			options.Releases[release] = dir
+		}
+	} else {
 		dir, err := releaseDir(script.World.EtcdRelease())
 		if err != nil {
 			return nil, err

@@ -124,14 +124,6 @@ func (m matrix) runTrial(ctx context.Context, t trial) (procedures.Outcome, erro
 	side.options.Output = log
 	side.options.NoHealWait = true
 	side.options.Version = t.version
-	side.options.Releases = map[string]string{}
-	for _, release := range procedures.Releases() {
-		dir, err := releaseDir(release)
-		if err != nil {
-			return "", err
-		}
-		side.options.Releases[release] = dir
-	}
 	script := t.Script(t.version)
 	result, err := side.run(ctx, script)
 	if err == nil && t.Condition != "missing-tool" {
