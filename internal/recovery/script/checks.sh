@@ -229,7 +229,17 @@ step_save() {
   [[ -e $WORK/before.db ]] || ctl "${FACT["run source"]}" snapshot save "$WORK/before.db" --command-timeout=10m
 }
 
-# verify_cluster judges the cluster as it is: its members, its ID, its revision, a write, and the data on every member.
+# need_room HOST. On a full disk, etcd starts and serves until its database has to grow, and then exits.
+need_room() {
+  local path free
+  for path in "${FACT["$1 data"]}" "${FACT["$1 separate-wal"]:-}"; do
+    [[ -n $path ]] || continue
+    free=$(on "$1" host_free "$path")
+    ((free >= 16 * 1024 * 1024)) || fail "the disk of $path on $1 is full, so etcd may exit at any time. Free some space"
+  done
+}
+
+# verify_cluster judges the cluster as it is: its members, their disks, its ID, its revision, a write, and the data.
 verify_cluster() {
   local host status expected="" members
   for host in "${MEMBERS[@]}"; do
@@ -243,6 +253,7 @@ verify_cluster() {
     members=$(members_of "$host")
     [[ $PROCEDURE == back-up || $(xargs -n 1 <<< "$members" | cut -d, -f2,4 | sort) == "$(printf %s "$expected" | sort)" ]] ||
       fail "$host lists other members than the plan: $members"
+    [[ $PROCEDURE == back-up ]] || need_room "$host"
   done
   # A backup changes nothing, and a cluster that was over its quota before the run still is.
   if [[ $PROCEDURE != back-up ]] && ! among NOSPACE "${FACT["run alarms"]}"; then
