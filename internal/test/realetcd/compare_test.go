@@ -54,7 +54,7 @@ func TestRuleForCommands(t *testing.T) {
 }
 
 func TestWrongSettingsNameTheLine(t *testing.T) {
-	for _, setting := range []string{"members=0", "members=x", "tls=maybe", "helper=true", "topology=kubeadm"} {
+	for _, setting := range []string{"members=0", "members=x", "tls=maybe", "helper=true", "topology=ring"} {
 		if _, err := Parse("a.sh", "# "+setting+"\n"); err == nil || !strings.HasPrefix(err.Error(), "a.sh:1: "+setting) {
 			t.Errorf("%s: %v", setting, err)
 		}
