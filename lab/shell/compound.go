@@ -342,6 +342,9 @@ func (r *runner) background(st *syntax.Stmt) {
 		return
 	}
 	child.group, child.ctx, child.options.errexit = job.group, job.group.ctx, false
+	if child.starter == nil && !r.front { // a terminal's own shell survives the signal
+		child.starter = caller
+	}
 	child.fds[0] = stream{r: empty{}}
 	child.bound(job.group)
 	r.children = append(r.children, job)

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -229,7 +230,7 @@ func killBuiltin(r *runner, p *Process) int {
 			}
 		case target == strconv.FormatInt(r.pid, 10):
 			if signal != "EXIT" {
-				r.group.kill(signal)
+				cmp.Or(r.starter, r.group).kill(signal)
 			}
 		case strings.HasPrefix(target, "%"):
 			code = p.Fail("%s: no such job", target)

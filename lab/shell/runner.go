@@ -30,6 +30,7 @@ type runner struct {
 	user    string
 	home    string // of the user that a login on the host is
 	group   *group
+	starter *group          // in a background job, of the shell that $$ names
 	ctx     context.Context // of group, or shorter (timeout)
 
 	container  *Container // nil on the host
@@ -511,7 +512,7 @@ func (r *runner) sourced(script string) {
 // script runs a file of commands in a subshell.
 func (r *runner) script(name, text string, args []string) {
 	r.subshell(func(child *runner) {
-		child.name, child.params = name, args
+		child.name, child.params, child.starter = name, args, nil
 		child.options.aliases = false
 		child.tolerate = 0 // another process does not know that its status is being tested
 		child.variables.keepExported()
