@@ -136,13 +136,13 @@ func TestMachinesHaveTheirOwnFilesAndServices(t *testing.T) {
 	checkSteps(t, []step{
 		{onMachines, 0},
 		{`echo a > /root/a; ssh etcd-2 test -e /root/a`, 1},
-		{`scp /root/a etcd-2:/root/b && ssh etcd-2 grep a b`, 0},
+		{`ssh etcd-2 'cat > /root/b' < /root/a && ssh etcd-2 grep a b`, 0},
 		{`ssh etcd-2 pgrep -x etcd`, 0},
 		{`ssh etcd-2 'systemctl disable --now etcd; pgrep -x etcd'`, 1},
 		{`lab disk etcd-2 mount; ssh etcd-2 mv /var/lib/etcd /var/lib/old 2>&1 | grep busy`, 0},
-		{`lab power etcd-2 etcd-3 off; ssh etcd-2 true`, 255},
-		{`lab power etcd-2 etcd-3 on; ssh etcd-2 pgrep -x etcd`, 1},
-		{`ssh etcd-3 pgrep -x etcd`, 0},
+		{`lab power etcd-2 etcd-3 off; ssh -o ConnectTimeout=2 etcd-2 true`, 255},
+		{`lab power etcd-2 etcd-3 on; ssh etcd-3 'until pgrep -x etcd; do sleep 0.1; done'`, 0},
+		{`ssh etcd-2 pgrep -x etcd`, 1},
 		{`ssh etcd-3 'test -w /usr/bin -o -w /opt/etcd-v0-linux-amd64'`, 1},
 	})
 }
