@@ -16,7 +16,7 @@ func WriteRecording(file string, rec *recording.Recording) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(file, append(text, '\n'), 0o666)
+	return WritePrivate(file, append(text, '\n'))
 }
 
 func ReadRecording(file string) (*recording.Recording, error) {
