@@ -124,7 +124,7 @@ func TestVerdictErrors(t *testing.T) {
 		{"stopping", minimal, "", failing(ErrStopping), 503, "stopping", "request again", false},
 		{"empty", "", "", passing, 400, "bad-recording", "the file is empty", true},
 		{"cut off", minimal[:40], "", passing, 400, "bad-recording", "truncated after 40 bytes", true},
-		{"UTF-16, cut off", "\xff\xfe{\x00 ", "", passing, 400, "bad-recording", "truncated", true},
+		{"UTF-16, cut off", "\xff\xfe{\x00 ", "", passing, 400, "bad-recording", "not a recording", true},
 		{"no gzip", "\x1f\x8b{}", "", passing, 400, "bad-recording", "invalid gzip data", true},
 		{"no judge", minimal, "", nil, 501, "not-here", "quorumlab grade", false},
 	} {

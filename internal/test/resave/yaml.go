@@ -129,5 +129,5 @@ var damages = []struct {
 	{"duplicate field", func(line string) string { return line + line }},
 	{"a leading !", func(line string) string { return strings.Replace(line, ": ", ": ! ", 1) }},
 	{"curly quote", func(line string) string { return line + line[:strings.IndexAny(line, "tn")] + "lesson: “a”\n" }},
-	{"save the file as UTF-8", func(line string) string { return strings.Replace(line, ": ", ": Pr\xfcfung ", 1) }},
+	{"save it as UTF-8", func(line string) string { return strings.Replace(line, ": ", ": Pr\xfcfung ", 1) }},
 }

@@ -77,7 +77,7 @@ func TestFilesAsAuthorsSaveThem_slow(t *testing.T) {
 	}
 	for _, test := range []struct{ name, text, want string }{
 		{"lessons/our-backups/Lesson.md.txt", string(text), "Lesson.md.txt: the file must be named exactly lesson.md"},
-		{lesson, string(text) + "\nW\xe4hler\n", `is not valid UTF-8 (it may be Windows-1252)`},
+		{lesson, string(text) + "\nW\xe4hler\n", "save it as UTF-8"},
 		{lesson, "\xef\xbb\xbf" + strings.ReplaceAll(string(text), "\n", "\r\n"), ""},
 	} {
 		dir := brokenCourse(t, lesson, "", "")
