@@ -1,7 +1,6 @@
 package procedures
 
 import (
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -80,11 +79,8 @@ var conditions = []struct {
 	{"check-other-cluster", mustFailCheck},
 }
 
-// finalChecks matches the steps that share verify_cluster, and so count as one step.
-var finalChecks = regexp.MustCompile(`^verify-[a-z]+:`)
-
 // Cases returns the whole matrix. Each call of a step fails in the first procedure that has the step. The others that
-// share the step break only its last call, and so does the newest release. That release is killed in each step once.
+// share the step break only its last call, and so does the newest release.
 func Cases(procedures []*Procedure) (cases []*Case) {
 	seen := map[string]bool{}
 	// This one comes first, because it makes every call of the shared steps.
@@ -100,19 +96,17 @@ func Cases(procedures []*Procedure) (cases []*Case) {
 			labOnly := len(everywhere) == 0
 			last := lastCall(calls)
 			for _, one := range calls {
-				key := finalChecks.ReplaceAllString(one.String(), "verify:")
-				if one == last || !seen[key] {
+				if one == last || !seen[one.String()] {
 					cases = append(cases, &Case{
 						Procedure: p, Condition: "fail-" + step + "-" + one.name,
 						LabOnly: one.isForKubernetes(), oneRelease: one != last, broken: []call{one},
 					})
 				}
-				seen[key] = true
+				seen[one.String()] = true
 			}
 			cases = append(cases,
-				&Case{Procedure: p, Condition: "kill-" + step, LabOnly: labOnly, oneRelease: seen[step], expect: mustFinish, broken: calls},
+				&Case{Procedure: p, Condition: "kill-" + step, LabOnly: labOnly, expect: mustFinish, broken: calls},
 				&Case{Procedure: p, Condition: "kill-and-undo-" + step, LabOnly: labOnly, oneRelease: true, broken: []call{last}})
-			seen[step] = true
 		}
 		if calls := p.callsOf("rollback"); len(calls) > 0 {
 			cases = append(cases, &Case{Procedure: p, Condition: "undo-killed", expect: mustFinish, broken: calls})
