@@ -56,14 +56,42 @@ func removeMounted(tree Tree, inside string) error {
 }
 
 // RemoveAll removes name and everything below it, mounted trees included. A
-// name that does not exist is no error.
+// name that does not exist is no error. An error has the path of the entry that remains.
+//
+// As on Linux, a busy mount point does not stop the removal of everything else. A [Generated] tree does, because on
+// Linux it would go too, and a learner cannot expect a partial removal.
 func (f *FS) RemoveAll(name string) error {
 	clean := f.at(name)
+	if below := f.generatedBelow(clean); below != "" {
+		return wrap("unlinkat", path.Join(name, below), ErrNotPermitted)
+	}
 	err := f.modify(clean, false, func() error { return f.removeAll(clean) })
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
+	if kept, ok := errors.AsType[*keptEntry](err); ok {
+		return wrap("unlinkat", path.Join(name, strings.TrimPrefix(kept.path, clean)), kept.error)
+	}
 	return wrap("unlinkat", name, err)
+}
+
+// keptEntry is the failure to remove something inside a directory.
+type keptEntry struct {
+	error
+	path string
+}
+
+// generatedBelow returns the relative path of a [Generated] tree inside a directory, or "".
+func (f *FS) generatedBelow(clean string) string {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for _, m := range f.mounts {
+		_, generated := m.tree.(interface{ generated() })
+		if below, inside := strings.CutPrefix(m.path, clean+"/"); generated && inside {
+			return below
+		}
+	}
+	return ""
 }
 
 func (f *FS) removeAll(clean string) error {
@@ -95,10 +123,16 @@ func (f *FS) removeEach(clean string) error {
 	if err != nil {
 		return err
 	}
+	var first *keptEntry
 	for _, entry := range entries {
-		if err := f.removeAll(path.Join(clean, entry.Name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
+		child := path.Join(clean, entry.Name)
+		err := f.removeAll(child)
+		if err != nil && first == nil && !errors.Is(err, fs.ErrNotExist) && !errors.As(err, &first) {
+			first = &keptEntry{err, child}
 		}
+	}
+	if first != nil {
+		return first
 	}
 	if f.pinned(clean) {
 		return ErrBusy

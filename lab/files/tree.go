@@ -53,6 +53,11 @@ func provides(tree Tree, inside string) bool {
 // Refuse answers every change with "operation not permitted".
 type Refuse struct{}
 
+// Generated is [Refuse] for a tree of which nothing can be removed, because the simulation computes its contents.
+type Generated struct{ Refuse }
+
+func (Generated) generated() {}
+
 // Write refuses.
 func (Refuse) Write(string, []byte, fs.FileMode) error { return ErrNotPermitted }
 

@@ -12,7 +12,7 @@ import (
 // Logs is the folder of containers' logs, /var/log/pods: a folder for each pod, one in it
 // for each container, and there a file for each time that it ran.
 type Logs struct {
-	files.Refuse
+	files.Generated
 	Kubelet *Kubelet
 	Flat    bool // /var/log/containers, which has them all without folders
 }

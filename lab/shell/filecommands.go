@@ -88,6 +88,9 @@ func rmUtility(p *Process) int {
 	code := 0
 	for _, name := range names {
 		if err := rmOne(p, name, o.has('r') || o.has('R'), o.has('f')); err != nil {
+			if kept, ok := errors.AsType[*fs.PathError](err); ok && strings.HasPrefix(kept.Path, p.Path(name)+"/") {
+				name = path.Join(name, strings.TrimPrefix(kept.Path, p.Path(name)))
+			}
 			code = p.Fail("cannot remove '%s': %s", name, files.Reason(err))
 		} else if o.has('v') {
 			fmt.Fprintf(p.Stdout, "removed '%s'\n", name)

@@ -10,7 +10,7 @@ import (
 
 // procFS is /proc. It has the command line and the environment of each process, and nothing else.
 type procFS struct {
-	files.Refuse
+	files.Generated
 	machine *Machine
 }
 
