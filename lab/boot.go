@@ -22,9 +22,13 @@ import (
 // bootPatience bounds how long the prompt waits for a leader.
 const bootPatience = 30 * time.Second
 
+func (w *World) initialLatency() time.Duration {
+	return cmp.Or(time.Duration(w.config.LatencyMicros)*time.Microsecond, defaultLatency)
+}
+
 // build creates the machines, registers the programs and powers everything on.
 func (w *World) build() (err error) {
-	latency := cmp.Or(time.Duration(w.config.LatencyMicros)*time.Microsecond, defaultLatency)
+	latency := w.initialLatency()
 	fsync := cmp.Or(time.Duration(w.config.FsyncMicros)*time.Microsecond, defaultFsync)
 	w.net, w.files = network.New(network.LinkState{Latency: latency}, tap{w}), files.New(time.Now)
 	w.desk = w.net.AddHost(workstation, recording.WorkstationAddress)

@@ -81,7 +81,10 @@ func (w *World) Links() []labctl.Link {
 	var all []labctl.Link
 	w.eachPair(func(a, b *etcdproc.Node) {
 		s := w.net.LinkState(a.Name(), b.Name())
-		all = append(all, labctl.Link{From: a.Name(), To: b.Name(), Cut: s.Cut, Latency: s.Latency, Jitter: s.Jitter, LossPermille: s.LossPermille})
+		all = append(all, labctl.Link{
+			From: a.Name(), To: b.Name(), Cut: s.Cut, Latency: s.Latency, Jitter: s.Jitter, LossPermille: s.LossPermille,
+			InitialLatency: w.initialLatency(),
+		})
 	})
 	return all
 }

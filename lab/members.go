@@ -48,7 +48,15 @@ func (w *World) SetFull(name string, full bool) error { return w.etcd.SetFull(na
 func (w *World) Corrupt(name string) error { return w.etcd.Corrupt(name) }
 
 // FlipBit silently corrupts the value of a key in a member's database.
-func (w *World) FlipBit(name, key string) error { return w.etcd.FlipBit(name, key) }
+func (w *World) FlipBit(name, key string) error {
+	damaged, err := w.etcd.FlipBit(name, key)
+	if err == nil {
+		w.mu.Lock()
+		w.flipped = append(w.flipped, damaged)
+		w.mu.Unlock()
+	}
+	return err
+}
 
 // EtcdVersion returns the release of the members and tools that no binary or image selects.
 func (w *World) EtcdVersion() etcdversion.Version { return w.etcd.Version() }

@@ -133,7 +133,7 @@ func TestSiteMistakes(t *testing.T) {
 			[]string{"lab site east west off", "too many sites"},
 			[]string{"lab site east east cut", "two different sites"},
 			[]string{"lab site east cut west", `unexpected "west"`},
-			[]string{"lab site rtt 80", "a number and a unit"},
+			[]string{"lab site rtt 80", "has no unit"},
 			[]string{"lab site rtt 1h", "from 0.1ms to 20s"},
 			[]string{"lab site East add m1", "not a site name"},
 			[]string{"lab site north add m10", `no machine "m10"`},

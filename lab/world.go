@@ -10,6 +10,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/lab/api"
 	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
@@ -81,6 +82,7 @@ type World struct {
 	mu        sync.Mutex
 	requestID uint64
 	ready     bool
+	flipped   []api.KeyValue // the results of FlipBit; a snapshot or a copy can take them to other members
 
 	// BeforeReady, if set, runs once the cluster is up and before the learner
 	// gets the prompt (an exercise's start script).

@@ -63,7 +63,10 @@ type usageError struct{ text string }
 
 func (e *usageError) Error() string { return e.text }
 
-func usagef(format string, args ...any) error { return &usageError{fmt.Sprintf(format, args...)} }
+// usagef quotes only the start of a long argument, which may be a whole file after a mistaken $(…).
+func usagef(format string, args ...any) error {
+	return &usageError{fmt.Sprintf(strings.ReplaceAll(format, "%q", "%.80q"), args...)}
+}
 
 // errShown ends a verb that was not understood and has said so.
 var errShown = errors.New("invalid arguments")
@@ -84,7 +87,7 @@ func Command(w World) shell.Command {
 		}
 		v := verbNamed(args[0])
 		if v == nil {
-			fmt.Fprintf(p.Stderr, "lab: unknown command %q%s\nRun 'lab help' for a list of commands.\n",
+			fmt.Fprintf(p.Stderr, "lab: unknown command %.80q%s\nRun 'lab help' for a list of commands.\n",
 				args[0], didYouMean(args[0], verbNames()))
 			return 2
 		}
@@ -105,6 +108,10 @@ func (v *verb) call(p *shell.Process, w World, args []string) int {
 	err := flags.Parse(args)
 	if n := negative(args); err != nil && n != "" {
 		err = fmt.Errorf("%s: expected a number of at least 0", n)
+	} else if err != nil {
+		if flag, _, isNumber := strings.Cut(err.Error(), ": strconv.ParseInt"); isNumber {
+			err = errors.New(flag + ": expected a whole number")
+		}
 	}
 	switch {
 	case errors.Is(err, pflag.ErrHelp):

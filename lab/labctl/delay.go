@@ -17,7 +17,7 @@ func (c *call) delay() error {
 	if err != nil {
 		return err
 	}
-	by, err := c.faultDuration(rest[0])
+	by, err := duration(rest[0])
 	if err != nil {
 		return err
 	}

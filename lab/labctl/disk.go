@@ -81,7 +81,7 @@ func (c *call) diskChange(state string, rest []string) (do func(string) error, w
 		if len(rest) == 0 {
 			return nil, "", usagef("specify the fsync latency, such as slow 200ms")
 		}
-		d, err := c.faultDuration(rest[0])
+		d, err := duration(rest[0])
 		if err == nil && (d == 0 || d > time.Minute) {
 			err = usagef("the fsync latency must be greater than 0 and at most 1m")
 		}
@@ -99,7 +99,7 @@ func (c *call) diskChange(state string, rest []string) (do func(string) error, w
 	case "ok":
 		return c.diskOK, "ok", nil
 	}
-	return nil, "", usagef("a disk can be slow, full, corrupt or ok, not %q%s", state, didYouMean(state, diskStates))
+	return nil, "", usagef("expected slow, full, corrupt, bitrot, mount or ok, not %q%s", state, didYouMean(state, diskStates))
 }
 
 func (c *call) diskOK(name string) error {

@@ -6,9 +6,9 @@ import (
 )
 
 // each does something to each member that the arguments name, and tells it.
-// Where several are named by a role, those it does not apply to (started, but up
-// already) are passed over as long as it applies to one. A strict terminal passes
-// over only those that needed nothing, and accepts a cleanup with nothing to repair.
+// Where several are named by a role, those that needed nothing (started, but up
+// already) are passed over as long as it applies to one. A strict terminal also
+// accepts a cleanup with nothing to repair.
 func (c *call) each(done string, do func(name string) error) error {
 	if err := c.counted(1, -1); err != nil {
 		return err
@@ -28,7 +28,7 @@ func (c *call) each(done string, do func(name string) error) error {
 		}
 		if err != nil {
 			failed = append(failed, err)
-			if c.Strict() && !c.needless(name) {
+			if !c.needless(name) {
 				missed = append(missed, err)
 			}
 			continue

@@ -38,7 +38,7 @@ func newFake() *fake {
 	for _, a := range f.members {
 		for _, b := range f.members {
 			if a.Name != b.Name {
-				f.links = append(f.links, Link{From: a.Name, To: b.Name, Latency: 5 * time.Millisecond})
+				f.links = append(f.links, Link{From: a.Name, To: b.Name, Latency: 5 * time.Millisecond, InitialLatency: 5 * time.Millisecond})
 			}
 		}
 	}
@@ -46,6 +46,8 @@ func newFake() *fake {
 }
 
 func (f *fake) Computers() []string { return []string{"node01"} }
+
+func (f *fake) OtherFaults() []string { return nil }
 
 func (f *fake) Power(name string, _ bool) error {
 	if name != "node01" {

@@ -22,12 +22,12 @@ func (c *call) latency() error {
 	if err != nil {
 		return err
 	}
-	latency, err := c.faultDuration(rest[0])
+	latency, err := duration(rest[0])
 	if err != nil {
 		return err
 	}
 	text, _ := c.flags.GetString("jitter")
-	jitter, err := c.faultDuration(text)
+	jitter, err := duration(text)
 	if err != nil {
 		return err
 	}

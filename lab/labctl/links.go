@@ -50,11 +50,11 @@ func linkName(a, b string, oneWay bool) string {
 // maxDuration bounds durations of faults and waits.
 const maxDuration = 24 * time.Hour
 
-// duration reads a duration; a plain number is seconds, as in sleep.
+// duration reads a duration. It needs a unit: 500 would be seconds to sleep, and milliseconds to etcd.
 func duration(word string) (time.Duration, error) {
 	d, err := time.ParseDuration(word)
-	if n, plain := strconv.ParseFloat(word, 64); plain == nil && n >= 0 && n <= maxDuration.Seconds() {
-		d, err = time.Duration(n*float64(time.Second)), nil
+	if err != nil && word != "" && strings.Trim(word, "0123456789.") == "" {
+		return 0, usagef("%q has no unit; write %[1]sms or %[1]ss", word)
 	}
 	if err != nil || d < 0 || d > maxDuration {
 		return 0, usagef("%q is not a duration; write 500ms, 3s or 2m (24h at most)", word)
@@ -62,20 +62,17 @@ func duration(word string) (time.Duration, error) {
 	return d, nil
 }
 
-// faultDuration is duration for a fault. A test must give the unit, because 500 is usually meant as 500ms.
-func (c *call) faultDuration(word string) (time.Duration, error) {
-	d, err := duration(word)
-	if _, unitless := time.ParseDuration(word); err == nil && unitless != nil && c.Strict() {
-		return 0, usagef("%q has no unit; write %[1]sms or %[1]ss", word)
-	}
-	return d, err
-}
-
 // percent reads a share as permille.
 func percent(word string) (int64, error) {
 	n, err := strconv.ParseFloat(strings.TrimSuffix(word, "%"), 64)
 	if err != nil || !(n >= 0 && n <= 100) {
 		return 0, usagef("%q is not a percentage; write a number from 0 to 100", word)
+	}
+	if n > 0 && n < 1 && !strings.HasSuffix(word, "%") {
+		return 0, usagef("%q could be a fraction or a percentage; write %.4g%% or %[1]s%%", word, n*100)
+	}
+	if n > 0 && n < 0.1 {
+		return 0, usagef("%q is below the smallest loss, 0.1%%", word)
 	}
 	return int64(n*10 + 0.5), nil
 }

@@ -20,7 +20,7 @@ var measureVerb = &verb{
 	does: "measure whether, how soon and how fast each site can write",
 	more: `A client in each site writes the key measure through that site's members. A write that is forwarded to a dead leader is lost,
 so the client keeps sending new ones. WAIT is the time until one is acknowledged. LATENCY is that of the writes that follow it.
-Once one site has written, the others have 30% of the timeout left at most. The exit status is 1 if no site can write.`,
+Once one site has written, the others have 30% of the timeout left at most. The exit status is 1 if no site can write, or if --leader fails.`,
 	examples: []string{"lab measure", "lab measure --leader m1", "lab site east off; lab measure"},
 	flags: func(f *pflag.FlagSet) {
 		f.String("leader", "", "first transfer leadership to this member")
@@ -53,11 +53,20 @@ func (c *call) measure() error {
 	}
 	text, _ := c.flags.GetString("timeout")
 	timeout, err := duration(text)
-	if err != nil || timeout < 10*time.Millisecond {
+	if err != nil {
+		return err
+	}
+	if timeout < 10*time.Millisecond {
 		return usagef("--timeout must be a duration from 10ms to 24h, not %q", text)
 	}
-	if err := c.placeLeader(world, timeout); err != nil {
-		return err
+	var unplaced error // the measurement still names the actual leader
+	if c.flags.Changed("leader") {
+		word, _ := c.flags.GetString("leader")
+		to, err := c.one(word)
+		if err != nil {
+			return err
+		}
+		unplaced = c.placeLeader(world, to, timeout)
 	}
 	probes := c.probes()
 	for _, p := range probes {
@@ -77,31 +86,18 @@ func (c *call) measure() error {
 	if c.Ctx.Err() != nil {
 		return errInterrupted
 	}
-	return c.reportProbes(probes)
+	return joined(slices.DeleteFunc([]error{unplaced, c.reportProbes(probes)}, func(err error) bool { return err == nil }))
 }
 
-// placeLeader handles --leader. A failed transfer is only a warning, because the result names the actual leader,
-// except in a test.
-func (c *call) placeLeader(world measured, timeout time.Duration) error {
-	if !c.flags.Changed("leader") {
-		return nil
-	}
-	word, _ := c.flags.GetString("leader")
-	to, err := c.one(word)
-	if err != nil {
-		return err
-	}
+func (c *call) placeLeader(world measured, to string, timeout time.Duration) error {
 	ctx, cancel := context.WithTimeout(c.Ctx, timeout)
 	defer cancel()
-	if _, err = c.world.Until(ctx, "leader"); err == nil {
-		if from := leaderOf(c.world.Members()); from != to {
-			err = world.MoveLeader(ctx, from, to)
-		}
+	_, err := c.world.Until(ctx, "leader")
+	if from := leaderOf(c.world.Members()); err == nil && from != to {
+		err = world.MoveLeader(ctx, from, to)
 	}
-	if err != nil && c.Strict() {
+	if err != nil {
 		return fmt.Errorf("could not make %s the leader", to)
-	} else if err != nil && c.Ctx.Err() == nil {
-		fmt.Fprintf(c.Stderr, "lab measure: could not make %s the leader\n", to)
 	}
 	return nil
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"time"
 
 	"quorumlab/lab/internal/sites"
 	"quorumlab/lab/recording"
@@ -112,9 +111,9 @@ func (c *call) place(m *sites.Map, site string, machines []string) error {
 }
 
 func (c *call) setRoundTrip(m *sites.Map, names []string, value string) error {
-	trip, err := time.ParseDuration(value)
+	trip, err := duration(value)
 	if err != nil {
-		return usagef("%q is not a duration; write a number and a unit, such as 80ms", value)
+		return err
 	}
 	if err := recording.CheckRoundTrip(trip); err != nil {
 		return usagef("%v", err)

@@ -12,8 +12,10 @@ import (
 )
 
 var statusVerb = &verb{
-	name:     "status",
-	does:     "show the state of every member and all active faults",
+	name: "status",
+	does: "show the state of every member and all active faults",
+	more: `Below the table, it lists the faults of disks, links, firewalls, clocks and power, alarms, and Kubernetes components
+that are not running. For a wrong setting or certificate, run the command that fails, and then lab why.`,
 	examples: []string{"lab status", "watch -n 1 lab status"},
 	run:      (*call).status,
 }
@@ -39,7 +41,7 @@ func (c *call) status() error {
 		return nil
 	}
 	placed := sitesOf(c.world)
-	lines := slices.Concat(siteFaults(placed), memberFaults(list, placed), linkFaults(c.world.Links(), placed))
+	lines := slices.Concat(siteFaults(placed), memberFaults(list, placed), linkFaults(c.world.Links(), placed), c.world.OtherFaults())
 	if len(lines) == 0 {
 		lines = []string{withoutFaults(list)}
 	}
@@ -112,14 +114,18 @@ func memberFaults(list []Member, placed *sites.Map) []string {
 	return lines
 }
 
-// linkFaults lists links that are cut or lossy, and latencies unless they are the
-// same everywhere. It omits what the sites account for.
+// linkFaults lists links that are cut, lossy or slow. A latency that most links share is one line. It omits what the
+// sites account for.
 func linkFaults(links []Link, placed *sites.Map) []string {
-	common := usualLatency(slices.DeleteFunc(slices.Clone(links), func(l Link) bool {
+	unplaced := slices.DeleteFunc(slices.Clone(links), func(l Link) bool {
 		_, known := placed.Latency(l.From, l.To)
 		return known
-	}))
+	})
+	common := usualLatency(unplaced)
 	var lines []string
+	if len(unplaced) > 0 && common > unplaced[0].InitialLatency {
+		lines = append(lines, fmt.Sprintf("links: %v one way, instead of %v", common, unplaced[0].InitialLatency))
+	}
 	for _, l := range links {
 		back, ok := reverse(links, l)
 		both := ok && back.Cut == l.Cut && back.Latency == l.Latency && back.Jitter == l.Jitter && back.LossPermille == l.LossPermille

@@ -64,7 +64,7 @@ func (c *call) timeout(word string) (of func(i int) time.Duration, value string,
 	if slices.Contains(roles, word) || slices.Contains(memberNames(c.world), word) {
 		return nil, "", usagef("specify a duration, align, spread or default")
 	}
-	d, err := c.faultDuration(word)
+	d, err := duration(word)
 	if err == nil && (d < shortestTimeout || d > longestTimeout) {
 		err = usagef("the election timeout must be between %v and %v", shortestTimeout, longestTimeout)
 	}

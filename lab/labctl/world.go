@@ -19,6 +19,8 @@ type World interface {
 	Spare() []string
 	// Links tells the state of all links between members, one per direction.
 	Links() []Link
+	// OtherFaults describes what is wrong apart from Members and Links, one line each.
+	OtherFaults() []string
 
 	Kill(name string) error
 	Stop(name string) error // returns when the process has ended
@@ -95,4 +97,5 @@ type Link struct {
 	Cut             bool
 	Latency, Jitter time.Duration
 	LossPermille    int64
+	InitialLatency  time.Duration // that of the cluster at boot, between members that are in no site
 }

@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/internal/bolt"
 	"quorumlab/internal/etcdversion"
+	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/internal/tool"
@@ -75,19 +76,19 @@ func (m *machine) applyOverride(applied uint64) {
 }
 
 // FlipBit silently corrupts the value of a key in a data directory. running is the process that has it open, or nil.
-func FlipBit(dir *disk.Dir, running *Member, key string) (err error) {
+func FlipBit(dir *disk.Dir, running *Member, key string) (damaged api.KeyValue, err error) {
 	var m *machine
 	if running != nil {
 		m = running.machine
 	} else if m, _, _, err = replay(dir); err != nil {
-		return err
+		return damaged, err
 	}
-	if err := m.store.FlipBit([]byte(key)); err != nil {
-		return err
+	if damaged, err = m.store.FlipBit([]byte(key)); err != nil {
+		return damaged, err
 	}
 	index, _ := m.applied()
 	dir.Annotate(overrideKey, state{Index: index, Store: m.store.Snapshot()}.Encode())
-	return nil
+	return damaged, nil
 }
 
 // OpenDir assembles a data directory from its write-ahead log, raft snapshot file and database file. The last two are

@@ -112,6 +112,9 @@ func (i Inspection) ElectionTimeout() time.Duration {
 	return i.m.node.Status().ElectionTimeout
 }
 
+// ConfiguredElectionTimeout returns the timeout that the process started with.
+func (i Inspection) ConfiguredElectionTimeout() time.Duration { return i.m.electionTimeout() }
+
 // Ticking reports whether raft's clock is running, which a pause or a slow fsync prevents.
 func (i Inspection) Ticking() bool { return i.m.node.Ticking() }
 

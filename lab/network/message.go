@@ -103,6 +103,13 @@ func (n *Network) Order(o Order) error {
 	return nil
 }
 
+// Orders returns the orders that still wait for their message.
+func (n *Network) Orders() []Order {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	return slices.Clone(n.orders)
+}
+
 // Pending reports whether an order still waits for its message.
 func (n *Network) Pending(o Order) bool {
 	n.mu.Lock()

@@ -7,6 +7,7 @@ import (
 	"path"
 	"time"
 
+	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
 	"quorumlab/lab/files"
@@ -257,14 +258,14 @@ func (rt *Runtime) Corrupt(name string) error {
 }
 
 // FlipBit silently corrupts the value of a key in a member's database.
-func (rt *Runtime) FlipBit(name, key string) error {
+func (rt *Runtime) FlipBit(name, key string) (damaged api.KeyValue, err error) {
 	n, err := rt.Lookup(name)
 	if err != nil {
-		return err
+		return damaged, err
 	}
 	state := rt.State(n)
 	if state.Dir == nil {
-		return fmt.Errorf("%s has no database", name)
+		return damaged, fmt.Errorf("%s has no database", name)
 	}
 	return member.FlipBit(state.Dir, state.Process, key)
 }

@@ -3,6 +3,7 @@ package nettools
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"quorumlab/lab/network"
 )
@@ -35,10 +36,23 @@ func (s Setting) String() string {
 		return "the state `down` for `" + s.Text + "`"
 	case Blackhole:
 		return "a blackhole route for `" + s.Text + "`"
+	case NoAddress:
+		return "no address for `" + s.Text + "`"
 	case Address:
 		return "the address `" + s.Text + "`"
 	}
 	return "a `tc` rule"
+}
+
+// Hinders reports whether the setting stops or slows packets, rather than accepting them or adding an address.
+func (s Setting) Hinders() bool {
+	switch s.Kind {
+	case Address:
+		return false
+	case Rule:
+		return strings.HasSuffix(s.Text, " DROP") || strings.Contains(s.Text, " -j REJECT")
+	}
+	return s != ShapingOf(network.LinkState{})
 }
 
 // ShapingOf returns the setting of a netem qdisc with the given effect.

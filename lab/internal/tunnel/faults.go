@@ -77,6 +77,13 @@ func (t *Tunnel) Traffic() (connections, requests int, err error) {
 // Pause stops all bytes between the clients and the members, on new connections too.
 func (t *Tunnel) Pause() error { return t.change(func() { t.paused = true }) }
 
+// Paused reports whether [Tunnel.Pause] is in effect.
+func (t *Tunnel) Paused() bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.paused
+}
+
 // Resume ends a pause, and releases the writes that are held.
 func (t *Tunnel) Resume() error {
 	return t.change(func() {
