@@ -6,6 +6,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
 	"quorumlab/internal/sitespec"
 )
@@ -49,13 +50,6 @@ func FromFlags(flags []Flag) (Layout, error) {
 	return l.complete(), nil
 }
 
-// Warning names a value among valid flags that has no effect, or is empty.
-func Warning(flags []Flag) string {
-	l, _ := readFlags(flags)
-	world := l.world()
-	return sitespec.Unused(&world)
-}
-
 func readFlags(flags []Flag) (Layout, error) {
 	l := Default()
 	var ps Problems
@@ -86,7 +80,13 @@ func readFlags(flags []Flag) (Layout, error) {
 	if err := l.Check(); err != nil {
 		return l, err
 	}
-	return l.normalized(), nil
+	l = l.normalized()
+	world := l.world()
+	if i, err := sitespec.UnusedRoundTrip(&world); err != nil {
+		ps.add("link", RoundTrip{Ms: millis(world.RoundTrips[i].Micros)}.flag(), "%v", err)
+		return l, ps
+	}
+	return l, nil
 }
 
 // setsTrip reports whether the layout has a round trip for a pair of sites, or one for all pairs.
@@ -115,11 +115,11 @@ func (l *Layout) set(f Flag) (err error) {
 		l.RoundTrips = append(l.RoundTrips, RoundTrip{between, millis(d.Microseconds())})
 		return err
 	case "fsync":
-		l.FsyncMs, err = parseDuration(f.Value)
+		l.FsyncMs, err = inMillis(sitespec.ParseDuration(f.Value))
 	case "heartbeat-interval":
-		l.HeartbeatMs, err = parseDuration(f.Value)
+		l.HeartbeatMs, err = inMillis(sitespec.ParseMillis(f.Value))
 	case "election-timeout":
-		l.ElectionMs, err = parseDuration(f.Value)
+		l.ElectionMs, err = inMillis(sitespec.ParseMillis(f.Value))
 	case "seeds":
 		if l.Seeds, err = strconv.Atoi(strings.TrimSpace(f.Value)); err != nil {
 			return errors.New("expected a whole number")
@@ -130,10 +130,7 @@ func (l *Layout) set(f Flag) (err error) {
 	return err
 }
 
-func parseDuration(text string) (ms float64, err error) {
-	d, err := sitespec.ParseDuration(text)
-	return millis(d.Microseconds()), err
-}
+func inMillis(d time.Duration, err error) (float64, error) { return millis(d.Microseconds()), err }
 
 // flags returns the flags of a complete layout. It omits defaults, and names the most common round trip only once.
 func (l Layout) flags() (flags []Flag) {

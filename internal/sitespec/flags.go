@@ -2,7 +2,6 @@ package sitespec
 
 import (
 	"fmt"
-	"io"
 
 	"quorumlab/lab/recording"
 )
@@ -15,8 +14,7 @@ type Flags struct {
 func (s *Flags) Given() bool { return len(s.Sites)+len(s.RoundTrips) > 0 }
 
 // Apply declares the sites in a world. Unless sized is set, they also determine its number of members.
-// It writes a line to warnings if a value has no effect.
-func (s *Flags) Apply(world *recording.World, sized bool, warnings io.Writer) error {
+func (s *Flags) Apply(world *recording.World, sized bool) error {
 	if !s.Given() {
 		return nil
 	}
@@ -29,9 +27,6 @@ func (s *Flags) Apply(world *recording.World, sized bool, warnings io.Writer) er
 	}
 	if err := Apply(world, s.Sites, s.RoundTrips); err != nil {
 		return fmt.Errorf("--%w", err)
-	}
-	if warning := Unused(world); warning != "" {
-		fmt.Fprintln(warnings, "warning:", warning)
 	}
 	return nil
 }

@@ -37,6 +37,9 @@ func Apply(world *recording.World, siteSpecs, rttSpecs []string) error {
 			return &Error{"rtt", spec, err}
 		}
 	}
+	if i, err := UnusedRoundTrip(&w); err != nil {
+		return &Error{"rtt", rttSpecs[i], err}
+	}
 	*world = w
 	return nil
 }
@@ -154,27 +157,27 @@ func ParseRoundTrip(spec string) (between []string, d time.Duration, err error) 
 	return between, d, err
 }
 
-// Unused returns a warning if a world has a round trip for all other pairs of sites, but no such pair. The lab keeps
-// that round trip for sites that `lab site` adds later, so this is not an error.
-func Unused(w *recording.World) string {
+// UnusedRoundTrip fails if a world has a round trip for all other pairs of sites, but no such pair. It also returns the
+// index of that round trip.
+func UnusedRoundTrip(w *recording.World) (int, error) {
 	i := slices.IndexFunc(w.RoundTrips, func(r recording.RoundTrip) bool { return r.Between == nil })
 	if i < 0 {
-		return ""
+		return i, nil
 	}
 	all := names(w)
 	for n, a := range all {
 		for _, b := range all[n+1:] {
 			if !slices.ContainsFunc(w.RoundTrips, func(r recording.RoundTrip) bool { return r.Covers(a, b) }) {
-				return ""
+				return i, nil
 			}
 		}
 	}
 	trip := strconv.FormatFloat(float64(w.RoundTrips[i].Micros)/1000, 'f', -1, 64) + "ms"
 	if len(all) == 1 {
-		return fmt.Sprintf("--rtt %s applies between sites, and there is only one. "+
-			"For the round trip within it, use --rtt %[2]s,%[2]s=%[1]s", trip, all[0])
+		return i, fmt.Errorf("this applies between sites, and there is only one; for the round trip within it, write %s,%[1]s=%s",
+			all[0], trip)
 	}
-	return fmt.Sprintf("--rtt %s applies to no pair of sites, because each pair has its own round trip", trip)
+	return i, errors.New("this applies to no pair of sites, because each pair has its own round trip")
 }
 
 func split(list string) []string {

@@ -23,7 +23,7 @@ func TestApply(t *testing.T) {
 			want: "5 [{east [m1 m2]} {west [m3 m4]} {cloud [m5]}] [{[] 80000} {[east west] 4000}]",
 		},
 		{
-			sites: "Zürich=1,germanywestcentral=1 US_East.(1)=1", rtts: "80 ZURICH,us_east_1=4,5ms",
+			sites: "Zürich=1,germanywestcentral=1 US_East.(1)=1", rtts: "80ms ZURICH,us_east_1=4,5ms",
 			want: "3 [{zurich [m1]} {germanywestcentral [m2]} {us-east-1 [m3]}] [{[] 80000} {[zurich us-east-1] 4500}]",
 		},
 		{sites: "a=2 b=m1", want: "3 [{a [m2 m3]} {b [m1]}] []"},
@@ -50,6 +50,10 @@ func TestApply(t *testing.T) {
 		{sites: "a=1", rtts: "fast", want: "not a duration"},
 		{sites: "a=1", rtts: "-1ms", want: "from 0.1ms to 20s"},
 		{sites: "a=1 b=1", rtts: "a,b=1ms b,a=2ms", want: "declared twice"},
+		{sites: "dc=3", rtts: "20ms", want: `rtt "20ms": this applies between sites, and there is only one`},
+		{sites: "dc=3", rtts: "dc,dc=20ms", want: "[{[dc dc] 20000}]"},
+		{sites: "a=1 b=1", rtts: "b,a=4ms 20ms", want: `rtt "20ms": this applies to no pair`},
+		{sites: "a=1 b=1", rtts: "80", want: `"80" needs a unit; write 80ms or 80s`},
 	} {
 		err := Apply(&c.world, strings.Fields(c.sites), strings.Fields(c.rtts))
 		got := fmt.Sprint(c.world.Members, c.world.Sites, c.world.RoundTrips)
@@ -72,7 +76,6 @@ func TestTimesAsPeopleTypeThem(t *testing.T) {
 	if err = errors.Join(err, json.Unmarshal(data, &times)); err != nil {
 		t.Fatal(err)
 	}
-	times["0.08"] = nil // a flag has no label that says "ms"
 	for text, want := range times {
 		got, err := ParseDuration(text)
 		if (err != nil) != (want == nil) || err == nil && float64(got.Microseconds())/1000 != *want {
@@ -81,18 +84,11 @@ func TestTimesAsPeopleTypeThem(t *testing.T) {
 	}
 }
 
-func TestFlagsWarnOfARoundTripWithoutEffect(t *testing.T) {
-	for _, c := range []struct{ sites, rtts, want string }{
-		{"dc=3", "20ms", "use --rtt dc,dc=20ms"},
-		{"a=1 b=1", "20ms b,a=4ms", "--rtt 20ms applies to no pair"},
-		{"a=1 b=1 c=1", "20ms b,a=4ms", ""},
-		{"dc=3", "dc,dc=20ms", ""},
-	} {
-		var warnings strings.Builder
-		flags := Flags{strings.Fields(c.sites), strings.Fields(c.rtts)}
-		err := flags.Apply(&recording.World{}, false, &warnings)
-		if got := warnings.String(); err != nil || !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
-			t.Errorf("%s / %s: got %q and %v, want %q", c.sites, c.rtts, got, err, c.want)
-		}
+func TestOnlyWholeMillisecondsNeedNoUnit(t *testing.T) {
+	if d, err := ParseMillis("1200"); err != nil || d.Milliseconds() != 1200 {
+		t.Errorf("1200: got %v, %v", d, err)
+	}
+	if d, err := ParseMillis("1.200"); err == nil {
+		t.Errorf("1.200: got %v", d)
 	}
 }

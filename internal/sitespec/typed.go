@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -58,9 +57,14 @@ var longUnits = map[string]string{
 	"sec": "s", "second": "s", "seconds": "s",
 }
 
-// ParseDuration reads what [time.ParseDuration] does, and times as ping and people write them: "23.4 ms", "23,4 MS" or
-// "80". It refuses text with two readings: "1,500 ms", and a bare "0.08", which metrics would give in seconds.
-func ParseDuration(text string) (time.Duration, error) {
+// ParseDuration reads what [time.ParseDuration] does, and times as ping and people write them: "23.4 ms" or "23,4 MS".
+// It refuses text with two readings: "1,500 ms", and a number without a unit.
+func ParseDuration(text string) (time.Duration, error) { return parseDuration(text, "") }
+
+// ParseMillis is [ParseDuration] for a setting that etcd defines in milliseconds, so that a whole number needs no unit.
+func ParseMillis(text string) (time.Duration, error) { return parseDuration(text, "ms") }
+
+func parseDuration(text, unitOfIntegers string) (time.Duration, error) {
 	plain := strings.ToLower(strings.TrimSpace(text))
 	if match := numberWithUnit.FindStringSubmatch(plain); match != nil {
 		number, unit := match[1], match[2]
@@ -68,11 +72,13 @@ func ParseDuration(text string) (time.Duration, error) {
 			return 0, fmt.Errorf("%.40q is ambiguous; leave out the comma, or use a decimal point", text)
 		}
 		number = strings.Replace(number, ",", ".", 1)
-		value, _ := strconv.ParseFloat(number, 64)
-		if unit == "" && value > 0 && value < 1 {
-			return 0, fmt.Errorf("%.40q needs a unit; write %[2]sms or %[2]ss", text, number)
+		if unit == "" && !strings.Contains(number, ".") {
+			unit = unitOfIntegers
 		}
-		plain = number + cmp.Or(longUnits[unit], unit, "ms")
+		if unit == "" && number != "0" {
+			return 0, fmt.Errorf("%.40q needs a unit; write %.40[2]sms or %.40[2]ss", text, number)
+		}
+		plain = number + cmp.Or(longUnits[unit], unit)
 	}
 	d, err := time.ParseDuration(plain)
 	if err != nil {

@@ -9,10 +9,10 @@ import { project } from "../src/core/projection.ts";
 import { checkWorld, type World } from "../src/core/recording.ts";
 import { bySite, isCutOff, routesFrom } from "../src/core/sites.ts";
 import type { MachineView } from "../src/core/state.ts";
-import { parseMillis } from "../src/core/typedsites.ts";
+import { millisField, parseMillis, parseMillisField } from "../src/core/typedsites.ts";
 import { linkActions } from "../src/page/panels/actions.ts";
 import { sitePresets } from "../src/page/sandbox/presets.ts";
-import { errorOf, unusedTripOf, withSites } from "../src/page/sandbox/sites.ts";
+import { errorOf, withSites } from "../src/page/sandbox/sites.ts";
 import { undoLine } from "../src/page/stage/cuts.ts";
 import { framed, type Rect } from "../src/page/stage/frames.ts";
 import { racks } from "../src/page/stage/racks.ts";
@@ -191,7 +191,7 @@ test("names and times can be typed as people write them", () => {
     assert.equal(parseMillis(typed), want ?? NaN, typed);
   }
   const site = "Zürich=1, germanywestcentral=1 US East (Ohio)=1";
-  for (const rtt of ["80 ms, ZURICH,zurich=4,5 ms", "80 zürich,Zurich=4.5", "80msec,zurich,zurich=4,5"]) {
+  for (const rtt of ["80 ms, ZURICH,zurich=4,5 ms", "80ms zürich,Zurich=4.5ms", "80msec,zurich,zurich=4,5ms"]) {
     const world = withSites({ members: 3 }, { site, rtt });
     checkWorld(world);
     assert.equal(world.sites?.[2]?.name, "us-east-ohio");
@@ -199,8 +199,14 @@ test("names and times can be typed as people write them", () => {
   }
 });
 
-test("the dialog names a round trip that has no effect", () => {
-  const unused = (site: string, rtt: string) => unusedTripOf({ members: 3 }, { site, rtt })?.message ?? "";
+test("a field labeled ms takes a bare number, unless it has two readings", () => {
+  assert.deepEqual(["80", " 23,4 ", "0.125", "2 s"].map(parseMillisField), [80, 23.4, 0.125, 2000]);
+  assert.deepEqual(["1.200", "1,200"].map(parseMillisField), [NaN, NaN]);
+  assert.equal(parseMillisField(millisField(1.234)), 1.234);
+});
+
+test("a round trip that has no effect is refused", () => {
+  const unused = (site: string, rtt: string) => errorOf({ members: 3 }, { site, rtt })?.message ?? "";
   assert.match(unused("dc=3", "20ms"), /use dc,dc=20ms/);
   assert.match(unused("a=1 b=2", "20ms a,b=4ms"), /no effect/);
   assert.equal(unused("a=1 b=2", "20ms a,a=4ms"), "");
@@ -218,6 +224,7 @@ const refused: [site: string, rtt: string, error: RegExp, world?: World][] = [
   ["a=m1", "", /no machine “m1”.* controlplane-1/, stacked],
   ["a=m1 b=m1", "", /m1 is already in a site/],
   ["", "5ms", /^rtt 5ms: .* needs sites/],
+  ["a=1 b=1", "80", /^rtt 80: Use a time with its unit/],
   ["a=1", "0.08", /^rtt 0.08: Use a time with its unit/],
   ["a=1", "a,b=1ms", /no site “b”/],
   ["a=1", "21s", /from 0.1ms to 20s/],

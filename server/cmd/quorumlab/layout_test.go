@@ -17,25 +17,20 @@ import (
 
 func TestLayoutErrors(t *testing.T) {
 	for args, want := range map[string]string{
-		"":                                     "specify each site",
-		"--site east=2 --rtt east,mars=4ms":    `--rtt east,mars=4ms: there is no site "mars"`,
-		"--preset one-site --record run.json":  "--record needs --row",
-		"--preset one-site --row member":       `there is no row "member"`,
-		"--site a=1 --rtt 2 s":                 `"s"`,
-		"--site Dublin=1 --rtt 80 ms --row x":  "site dublin",
-		"--preset one-site --election-timeout": "needs an argument",
+		"":                                        "specify each site",
+		"--site east=2 --rtt east,mars=4ms":       `--rtt east,mars=4ms: there is no site "mars"`,
+		"--preset one-site --record run.json":     "--record needs --row",
+		"--preset one-site --row member":          `there is no row "member"`,
+		"--site a=1 --rtt 2 s":                    `"s"`,
+		"--site Dublin=1 --rtt 80ms --row x":      "site dublin",
+		"--site a=1 --rtt 80 ms":                  `"80" needs a unit`,
+		"--site a=1,b=2 --rtt 80ms --rtt a,b=4ms": "--rtt 80ms: this applies to no pair",
+		"--preset one-site --election-timeout":    "needs an argument",
 	} {
 		_, _, err := quorumlab(t, "", append([]string{"layout"}, strings.Fields(args)...)...)
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", args, err, want)
 		}
-	}
-}
-
-func TestLayoutWarnsOfARoundTripWithoutEffect(t *testing.T) {
-	_, stderr, _ := quorumlab(t, "", strings.Fields("layout --site a=1,b=2 --rtt 80ms --rtt a,b=4ms --row x")...)
-	if !strings.Contains(stderr, "warning: --rtt 80ms applies to no pair") {
-		t.Errorf("got %q", stderr)
 	}
 }
 

@@ -2,6 +2,7 @@ package console
 
 import (
 	"errors"
+	"fmt"
 	"os"
 )
 
@@ -27,4 +28,29 @@ func restrictAndEmpty(file *os.File) error {
 		return err
 	}
 	return file.Truncate(0)
+}
+
+// CheckWritable tests the file of a flag before a long run, whose result would otherwise be lost. It changes nothing, and
+// accepts an empty path. The file must not be one of the inputs.
+func CheckWritable(flag, path string, inputs ...string) error {
+	if path == "" {
+		return nil
+	}
+	existing, err := os.Stat(path)
+	if err == nil && !existing.IsDir() && !existing.Mode().IsRegular() {
+		return nil // opening a pipe would wait for its reader
+	}
+	for _, name := range inputs {
+		if input, err := os.Stat(name); err == nil && os.SameFile(existing, input) {
+			return fmt.Errorf("%s: %s would overwrite the input %s", flag, path, name)
+		}
+	}
+	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE, 0o600)
+	if err != nil {
+		return fmt.Errorf("%s: %w", flag, err)
+	}
+	if existing == nil {
+		defer os.Remove(path)
+	}
+	return file.Close()
 }

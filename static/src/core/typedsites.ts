@@ -11,13 +11,13 @@ export function siteName(typed: string): string {
 
 const UNITS: readonly (readonly [spelling: RegExp, micros: number])[] = [
   [/^([uµμ]s|usec|microseconds?)$/, 1],
-  [/^(|ms|msec|milliseconds?)$/, 1e3],
+  [/^(ms|msec|milliseconds?)$/, 1e3],
   [/^(s|sec|seconds?)$/, 1e6],
 ];
 
 /**
- * Reads a time such as "23.4 ms", "23,4" or "2s", in milliseconds, which are also the default unit. Returns NaN for
- * other text, and for a comma that could group thousands.
+ * Reads a time such as "23.4 ms", "23,4ms" or "2s", in milliseconds. Returns NaN for other text, for a number without a
+ * unit, and for a comma that could group thousands.
  */
 export function parseMillis(typed: string): number {
   const [, number = "", unit = ""] = /^(-?[\d.,]+)\s*(\p{L}*)$/u.exec(typed.trim().toLowerCase()) ?? [];
@@ -26,4 +26,15 @@ export function parseMillis(typed: string): number {
     return NaN;
   }
   return Math.round(Number(number.replace(",", ".")) * micros) / 1e3;
+}
+
+/** Reads a field that is labeled "ms". There a number needs no unit, unless its point could group thousands. */
+export function parseMillisField(typed: string): number {
+  const needsNoUnit = /\d$/.test(typed.trim()) && !/[1-9]\d*\.\d{3}$/.test(typed.trim());
+  return parseMillis(needsNoUnit ? `${typed}ms` : typed);
+}
+
+/** The inverse of parseMillisField. */
+export function millisField(ms: number): string {
+  return Number.isNaN(parseMillisField(String(ms))) ? `${ms} ms` : String(ms);
 }

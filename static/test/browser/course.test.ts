@@ -341,7 +341,7 @@ test("progress goes to another browser as a file; a file that is none is refused
 test("the sandbox begins with as many members and the keys that were asked for", async () => {
   const { page } = visit;
   await page.goto(`${site}/lab/?members=1&data=registry&etcd=3.99`);
-  await page.getByRole("dialog", { name: "The link’s etcd version was not used" }).getByRole("button").click();
+  await page.getByRole("dialog", { name: "Part of this link was not used" }).getByRole("button").click();
   await visit.shows("/registry/pods/default/web-3");
   assert.equal(await page.locator("#stage .member").count(), 1);
   await page.getByLabel("Members").selectOption("5");

@@ -61,7 +61,7 @@ or memory. The exit status is 0 if the test ran, whatever the results.`,
 	return cmd
 }
 
-// noArgsButUnits accepts the "ms" that a shell splits off `--rtt 80 ms`. A number alone is in milliseconds anyway.
+// noArgsButUnits passes over the "ms" that a shell splits off `--rtt 80 ms`, so that the error names the flag that lacks it.
 func noArgsButUnits(cmd *cobra.Command, args []string) error {
 	isMillis := func(arg string) bool { return strings.EqualFold(arg, "ms") }
 	return cli.NoArgs(cmd, slices.DeleteFunc(slices.Clone(args), isMillis))
@@ -91,14 +91,7 @@ func flaggedLayout(cmd *cobra.Command) (layout.Layout, error) {
 	if !cmd.Flags().Changed("preset") && !cmd.Flags().Changed("site") {
 		return layout.Layout{}, fmt.Errorf("specify each site, as in --site east=2, or a --preset: %s", layout.PresetIDs())
 	}
-	l, err := layout.FromFlags(given)
-	if err != nil {
-		return l, err
-	}
-	if warning := layout.Warning(given); warning != "" {
-		fmt.Fprintln(cmd.ErrOrStderr(), "warning:", warning)
-	}
-	return l, nil
+	return layout.FromFlags(given)
 }
 
 func (o layoutOptions) check(l layout.Layout) error {
@@ -113,7 +106,7 @@ func (o layoutOptions) check(l layout.Layout) error {
 	case o.row != "" && rowIndex(plan.Report, o.row) < 0:
 		return fmt.Errorf("--row: there is no row %q; the rows are:\n  %s", o.row, strings.Join(plan.Report.Failures, "\n  "))
 	}
-	return nil
+	return console.CheckWritable("--record", o.record)
 }
 
 func (o layoutOptions) run(cmd *cobra.Command, source *labsource.Source) error {

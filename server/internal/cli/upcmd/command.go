@@ -172,7 +172,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 		return fmt.Errorf("--etcd-version: %w", err)
 	}
 	o.placed.Members = o.members
-	if err := o.sites.Apply(&o.placed, cmd.Flags().Changed("members"), cmd.ErrOrStderr()); err != nil {
+	if err := o.sites.Apply(&o.placed, cmd.Flags().Changed("members")); err != nil {
 		return err
 	}
 	o.members = o.placed.Members

@@ -1,7 +1,7 @@
 /** A layout as it is typed into the form. Only tools.wasm decides whether it is valid. */
 
 import type { Layout } from "../../core/layout/types.ts";
-import { parseMillis } from "../../core/typedsites.ts";
+import { millisField, parseMillisField } from "../../core/typedsites.ts";
 
 export interface DraftSite {
   readonly name: string;
@@ -29,24 +29,26 @@ export interface Trip {
 const NEW_TRIP_MS = "10";
 
 export function draftOf(layout: Layout): Draft {
-  const trip = (a: string, b: string): string =>
-    String(layout.roundTrips.find(({ between: [x, y] }) => (x === a && y === b) || (x === b && y === a))?.ms ?? "");
+  const trip = (a: string, b: string): string => {
+    const given = layout.roundTrips.find(({ between: [x, y] }) => (x === a && y === b) || (x === b && y === a));
+    return given === undefined ? "" : millisField(given.ms);
+  };
   return {
     sites: layout.sites.map(({ name, members }, i) => ({
       name,
       members: String(members),
       trips: layout.sites.slice(0, i + 1).map((other) => trip(other.name, name)),
     })),
-    fsyncMs: String(layout.fsyncMs),
-    heartbeatMs: String(layout.heartbeatMs),
-    electionMs: String(layout.electionMs),
+    fsyncMs: millisField(layout.fsyncMs),
+    heartbeatMs: millisField(layout.heartbeatMs),
+    electionMs: millisField(layout.electionMs),
     seeds: String(layout.seeds),
   };
 }
 
 /** An empty field becomes 0, which tools.wasm rejects. An absent one would silently get its default. */
 export function layoutOf(draft: Draft): Layout {
-  const millis = (text: string): number => parseMillis(text) || 0;
+  const millis = (text: string): number => parseMillisField(text) || 0;
   return {
     sites: draft.sites.map(({ name, members }) => ({ name: name.trim(), members: Number(members) })),
     roundTrips: givenTrips(draft).map(({ between, ms }) => ({ between, ms: millis(ms) })),
@@ -72,7 +74,7 @@ export function nonNumbers(draft: Draft): string[] {
     ...givenTrips(draft).map(({ ms }, i) => [`roundTrips.${i}`, ms] as const),
     ...SETTINGS.filter((name) => name !== "seeds").map((name) => [name, draft[name]] as const),
   ];
-  return times.filter(([, text]) => text.trim() !== "" && Number.isNaN(parseMillis(text))).map(([field]) => field);
+  return times.filter(([, text]) => text.trim() !== "" && Number.isNaN(parseMillisField(text))).map(([field]) => field);
 }
 
 /** Equal for drafts of the same layout. */

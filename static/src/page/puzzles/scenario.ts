@@ -19,7 +19,7 @@ export interface Scenario {
 }
 
 const MAX_MEMBERS = 9;
-const PARAMETERS = ["removed", "learner", "leader", "down", "group", "failing"];
+export const PARAMETERS = ["removed", "learner", "leader", "down", "group", "failing"];
 
 const names = (members: readonly number[], separator: string): string => members.map((m) => `m${m}`).join(separator);
 

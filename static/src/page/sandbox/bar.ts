@@ -10,8 +10,9 @@ import { type Choice, sandbox } from "../course/choice.ts";
 import { ask } from "../course/dialog.ts";
 import { readScenario, scriptOf } from "../puzzles/scenario.ts";
 import { read, write } from "../storage.ts";
-import { badCase, text, unusedVersion } from "../strings/sandbox.ts";
+import { badCase, refusedLink, text } from "../strings/sandbox.ts";
 import { openDemo, removeDemoNotice } from "./demo.ts";
+import { readLink, seriesOf } from "./link.ts";
 import { data, type DataName, greetings, sitePresets, topologyOf, type TransportName, worldOf } from "./presets.ts";
 import { type Declaration, declarationOf, errorOf, machinesOf, withSites } from "./sites.ts";
 import { askSites } from "./sitesdialog.ts";
@@ -30,14 +31,21 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   const selects = { size, data: keys, transport, machines, etcd };
   const query = new URLSearchParams(location.search);
   const demo = openDemo(query);
-  const asked = demo?.settings ?? query;
-  const scenario = readScenario(asked);
+  const scenario = demo === null ? readScenario(query) : null;
+  const optionsOf = (select: HTMLSelectElement): string[] => [...select.options].map(({ value }) => value);
+  const link = readLink(query, {
+    machines: optionsOf(machines),
+    members: optionsOf(size),
+    data: optionsOf(keys),
+    transport: optionsOf(transport),
+    etcd: optionsOf(etcd),
+  });
+  const asked = demo?.settings ?? link.settings;
   if (scenario === null) {
-    const impliesEtcdOnly = asked.has("site") || asked.has("etcd");
-    set(machines, asked.get("machines") ?? (impliesEtcdOnly ? null : read("sandbox.machines")));
+    set(machines, asked.get("machines") ?? read("sandbox.machines"));
     set(keys, asked.get("data") ?? read("sandbox.data"));
     set(transport, asked.get("transport") ?? read("sandbox.transport"));
-    set(etcd, seriesOf(asked.get("etcd") ?? read("sandbox.etcd")));
+    set(etcd, asked.get("etcd") ?? read("sandbox.etcd"));
   }
   set(size, asked.get("members") ?? read("size"));
   const plain = (): World => choice(selects).world;
@@ -103,15 +111,19 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   if (sites !== first && (asked.has("site") || asked.has("rtt"))) {
     editSites(first); // shows what is wrong with the link
   }
-  const unused = whyUnused(asked.get("etcd"), etcd, scenario === null && plain().topology === undefined);
-  if (unused !== null) {
-    updateLinkedVersion(null);
-    void ask({ title: unusedVersion.title, text: unused });
+  if (link.refused.length > 0) {
+    const address = new URL(location.href);
+    for (const { name, value } of link.refused) {
+      address.searchParams.delete(name, value); // so that a copied link is true
+    }
+    history.replaceState(history.state, "", address);
+    const lines = link.refused.map(({ name, value, why }) => refusedLink.setting(name, value, why));
+    void ask({ title: refusedLink.title, text: lines.join(" ") });
   }
   sandbox.show = (world) => {
     if (world !== undefined && world.topology === undefined) {
       etcd.selectedIndex = 0;
-      set(etcd, seriesOf(world.etcd ?? null)); // a snapshot or a shared run brings its own version
+      set(etcd, seriesOf(world.etcd ?? "")); // a snapshot or a shared run brings its own version
     }
     if (world?.sites !== undefined && !sameWorld(world, choose().world)) {
       set(machines, world.topology ?? "alone");
@@ -163,18 +175,6 @@ function choice(
   return { world, script: lines.filter((line) => line !== "").join("\n") };
 }
 
-/** Returns why a link's version does not apply, or null if it does or the link has none. */
-function whyUnused(linked: string | null, etcd: HTMLSelectElement, hasChoice: boolean): string | null {
-  if (linked === null || linked === "") {
-    return null;
-  }
-  if (!hasChoice) {
-    return unusedVersion.fixed;
-  }
-  const offered = [...etcd.options].map(({ value }) => value);
-  return seriesOf(linked) === etcd.value ? null : unusedVersion.unknown(linked, offered);
-}
-
 /** Replaces the version in the address, if that has one, so that a copied link is true. Null removes it. */
 function updateLinkedVersion(version: string | null): void {
   const address = new URL(location.href);
@@ -187,11 +187,6 @@ function updateLinkedVersion(version: string | null): void {
     address.searchParams.set("etcd", version);
   }
   history.replaceState(history.state, "", address);
-}
-
-/** Returns "3.7" for "v3.7.4". */
-function seriesOf(version: string | null): string | null {
-  return version?.match(/\d+\.\d+/)?.[0] ?? null;
 }
 
 function set(select: HTMLSelectElement, value: string | null): void {

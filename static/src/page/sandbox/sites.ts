@@ -58,6 +58,7 @@ export function withSites(world: World, declaration: Declaration): World {
   if (sites.length === 0) {
     return world;
   }
+  checkUsed(sites, roundTrips);
   const placed = sites.flatMap(({ machines }) => machines);
   const members = world.topology ? world.members : 1 + machinesOf(world).findLastIndex((name) => placed.includes(name));
   return { ...world, members, sites, ...(roundTrips.length > 0 && { roundTrips }) };
@@ -137,8 +138,7 @@ function readRoundTrips(sites: readonly Site[], entries: readonly string[]): Rou
     };
     const [, pair, time = ""] = /^(?:([^=,]+,[^=,]+)=)?([^=]+)$/.exec(entry) ?? [];
     const micros = Math.round(1000 * parseMillis(time));
-    const couldBeSeconds = micros < 1000 && /\d$/.test(time);
-    if (Number.isNaN(micros) || couldBeSeconds) {
+    if (Number.isNaN(micros)) {
       fail(text.notARoundTrip);
     }
     const between = pair?.split(",").map(siteName) ?? [];
@@ -158,6 +158,18 @@ function readRoundTrips(sites: readonly Site[], entries: readonly string[]): Rou
   });
 }
 
+/** Throws if there is a round trip for all other pairs of sites, but no such pair. */
+function checkUsed(sites: readonly Site[], roundTrips: readonly RoundTrip[]): void {
+  const general = roundTrips.find(({ between }) => between === undefined);
+  const paired = roundTrips.filter(({ between }) => between !== undefined && between[0] !== between[1]);
+  if (general === undefined || paired.length < (sites.length * (sites.length - 1)) / 2) {
+    return;
+  }
+  const time = `${general.micros / 1000}ms`;
+  const problem = sites.length === 1 ? text.onlyOneSite(sites[0]?.name ?? "", time) : text.noOtherPair;
+  throw new DeclarationError("rtt", text.problem(time, problem));
+}
+
 /** Returns the error of a declaration in a world, or null. */
 export function errorOf(world: World, declaration: Declaration): DeclarationError | null {
   try {
@@ -169,17 +181,4 @@ export function errorOf(world: World, declaration: Declaration): DeclarationErro
     }
     throw error;
   }
-}
-
-/** Returns an error if a valid declaration has a round trip for all other pairs of sites, but no such pair. */
-export function unusedTripOf(world: World, declaration: Declaration): DeclarationError | null {
-  const { sites = [], roundTrips = [] } = withSites(world, declaration);
-  const general = roundTrips.find(({ between }) => between === undefined);
-  const paired = roundTrips.filter(({ between }) => between !== undefined && between[0] !== between[1]);
-  if (general === undefined || paired.length < (sites.length * (sites.length - 1)) / 2) {
-    return null;
-  }
-  const time = `${general.micros / 1000}ms`;
-  const problem = sites.length === 1 ? text.onlyOneSite(sites[0]?.name ?? "", time) : text.noOtherPair;
-  return new DeclarationError("rtt", text.problem(time, problem));
 }

@@ -4,7 +4,7 @@ import type { World } from "../../core/recording.ts";
 import { element } from "../course/dialog.ts";
 import { text } from "../strings/sandbox.ts";
 import { sitePresets } from "./presets.ts";
-import { type Declaration, errorOf, machinesOf, unusedTripOf } from "./sites.ts";
+import { type Declaration, errorOf, machinesOf } from "./sites.ts";
 
 /** Calls `apply` with a declaration that is valid in the world, unless the dialog is canceled. */
 export function askSites(world: World, current: Declaration, apply: (declaration: Declaration) => void): void {
@@ -19,7 +19,7 @@ export function askSites(world: World, current: Declaration, apply: (declaration
   };
   const entered = (): Declaration => ({ site: fields.site.input.value.trim(), rtt: fields.rtt.input.value.trim() });
   const validate = (): boolean => {
-    const error = errorOf(world, entered()) ?? unusedTripOf(world, entered());
+    const error = errorOf(world, entered());
     for (const [name, { input, problem }] of Object.entries(fields)) {
       problem.textContent = error?.field === name ? error.message : "";
       input.setAttribute("aria-invalid", String(error?.field === name));

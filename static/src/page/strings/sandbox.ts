@@ -11,11 +11,14 @@ export const unknownDemo = inLocale(
   "This link names no log message that the lab can show. The cluster is yours to use.",
 );
 
-export const unusedVersion = inLocale({
-  title: "The link’s etcd version was not used",
-  unknown: (version: string, offered: readonly string[]) =>
-    `The lab does not offer etcd “${version.slice(0, 40)}”. You can choose ${offered.join(" or ")}.`,
-  fixed: "The link’s machines or case determine the version. To choose one, start a cluster with “etcd only”.",
+export const refusedLink = inLocale({
+  title: "Part of this link was not used",
+  setting: (name: string, value: string, why: string) => `${name.slice(0, 40)}=${value.slice(0, 40)}: ${why}`,
+  unknown: (names: readonly string[]) => `The settings of a link are ${names.join(", ")}.`,
+  notOffered: (offered: readonly string[]) => `The choices are ${offered.join(", ")}.`,
+  twice: "The link has this setting twice.",
+  fixedByMachines: "The link’s machines determine this. To choose it, start a cluster with “etcd only”.",
+  fixedByCase: "The link’s case or log message determines the cluster.",
 });
 
 export const text = inLocale({
