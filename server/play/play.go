@@ -86,7 +86,7 @@ type Stuck struct {
 }
 
 func (e *Stuck) Error() string {
-	return fmt.Sprintf("%q did not finish within %s of simulated time (is it waiting for input?)", e.Line, e.Patience)
+	return fmt.Sprintf("%.200q did not finish within %s of simulated time (is it waiting for input?)", e.Line, e.Patience)
 }
 
 // Running is a world that a Player types into: a *host.Run, or one of a test's own process.

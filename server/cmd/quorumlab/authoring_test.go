@@ -69,7 +69,7 @@ func TestPlayShowsTaskAndResultOnStderr(t *testing.T) {
 	dir, _ := newExercise(t)
 	args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir, "-")
 	stdout, stderr, err := quorumlab(t, "etcdctl del city\netcdctl put name Jane\nlab kill follower\n", args...)
-	if err != nil {
+	if err != notPassed {
 		t.Fatal(err)
 	}
 	for _, want := range []string{"Set the key `name`", "You may change `name`", "not passed", "The key city is missing"} {

@@ -182,7 +182,9 @@ func TestPlayIsTheSameFromACheckpoint(t *testing.T) {
 	attempt := func() string {
 		var out bytes.Buffer
 		p := &scriptrun.Session{Exercise: "kill-the-leader", Seed: 1, Record: filepath.Join(t.TempDir(), "run.json"), Out: &out, Errs: &out}
-		NoError(t, p.Run(t.Context(), module, strings.NewReader("lab kill leader; date\n"), false))
+		if err := p.Run(t.Context(), module, strings.NewReader("lab kill leader; date\n"), false); err != notPassed {
+			t.Fatal(err)
+		}
 		return out.String() + ReadFile(t, p.Record)
 	}
 	first := attempt()

@@ -22,7 +22,7 @@ func TestPlayIncidentRecordsAGradableRun_slow(t *testing.T) {
 	run := filepath.Join(t.TempDir(), "run.json")
 	script := "lab status\nssh node01 lab heal\nlab escalate\nlab status\n"
 	out, errs, err := quorumlab(t, script, withLab(t, "play", "--incident", "1", "--record", run)...)
-	if err != nil {
+	if err != notPassed {
 		t.Fatal(err)
 	}
 	expectInOrder(t, out, `"status" is not available`, `"heal" is not available`, "has ended", "MEMBER")
@@ -52,7 +52,7 @@ for h in {{hosts}}; do ssh $h systemctl enable --now etcd; done
 lab resolve --wait 30s ` + causes[0].ID + `
 `
 	out, errs, err := quorumlab(t, script, withLab(t, "play", "--exercise", "unit-disabled", "--exercises", dir)...)
-	if err != nil {
+	if err != notPassed {
 		t.Fatal(err)
 	}
 	// A right and a wrong diagnosis get the same feedback, and the last one counts.

@@ -9,6 +9,8 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"slices"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -52,7 +54,7 @@ func main() {
 		}
 		var failed *console.Failure
 		if !errors.As(err, &failed) {
-			fmt.Fprintln(os.Stderr, "quorumlab:", cli.WithoutPasswords(err.Error(), os.Args[1:]))
+			fmt.Fprintln(os.Stderr, "quorumlab:", console.Brief(cli.WithoutPasswords(err.Error(), os.Args[1:])))
 		}
 		os.Exit(1)
 	}
@@ -91,7 +93,6 @@ build, random seed and inputs always produce the same events.`,
 		return fmt.Errorf("%w; `%s --help` lists the flags", err, cmd.CommandPath())
 	})
 	cmd.Flags().BoolVar(&showVersion, "version", false, "print the same as the version command")
-	cmd.PersistentFlags().StringVar(&source.File, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
 	cmd.AddCommand(
 		benchcmd.Command(source),
 		classcmd.Command(),
@@ -114,5 +115,25 @@ build, random seed and inputs always produce the same events.`,
 		upcmd.Command(source),
 		versioncmd.Command(source, built),
 	)
+	finishCommands(cmd, source)
 	return cmd
+}
+
+// withoutLab lists the commands that run no lab, and so have no --lab flag. Their subcommands have none either.
+var withoutLab = []string{
+	"class", "exercise schema", "exercise starter", "incident", "lesson new", "licenses", "procedure", "site", "snapshot",
+}
+
+// finishCommands gives a command and those below it what they all share.
+func finishCommands(cmd *cobra.Command, source *labsource.Source) {
+	if slices.Contains(withoutLab, strings.TrimPrefix(cmd.CommandPath(), "quorumlab ")) {
+		source = nil
+	}
+	if source != nil && (!cmd.HasParent() || !cmd.HasSubCommands()) {
+		cmd.Flags().StringVar(&source.File, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
+	}
+	cli.ExplainMistakes(cmd)
+	for _, sub := range cmd.Commands() {
+		finishCommands(sub, source)
+	}
 }

@@ -172,7 +172,7 @@ func TestSolutionIsGradedAndAnUntouchedRunIsNot(t *testing.T) {
 	if _, _, err := quorumlab(t, "", withLab(t, "play", "--exercise", "kill-the-leader", "--record", solved, solution)...); err != nil {
 		t.Fatal(err)
 	}
-	if _, _, err := quorumlab(t, "sleep 5\n", withLab(t, "play", "--exercise", "kill-the-leader", "--record", untouched)...); err != nil {
+	if _, _, err := quorumlab(t, "sleep 5\n", withLab(t, "play", "--exercise", "kill-the-leader", "--record", untouched)...); err != notPassed {
 		t.Fatal(err)
 	}
 	out, _, err := quorumlab(t, "", withLab(t, "grade", solved)...)

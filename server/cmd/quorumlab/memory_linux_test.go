@@ -65,7 +65,7 @@ func cappedServer(t *testing.T) (url string) {
 // recordings that come at once, and refuses what is larger or longer.
 func TestMemoryOfAServer_slow(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "run.json")
-	if _, _, err := quorumlab(t, "sleep 1\n", append(withLab(t), "play", "--exercise", "kill-the-leader", "--record", file)...); err != nil {
+	if _, _, err := quorumlab(t, "sleep 1\n", append(withLab(t), "play", "--exercise", "kill-the-leader", "--record", file)...); err != notPassed {
 		t.Fatal(err)
 	}
 	text, err := os.ReadFile(file)

@@ -55,7 +55,9 @@ func commandSection(cmd *cobra.Command) string {
 	if cmd.Long != "" {
 		text += "\n" + cmd.Long + "\n"
 	}
-	text += "\n| Flag | Default | Description |\n| --- | --- | --- |\n" + rows
+	if rows != "" {
+		text += "\n| Flag | Default | Description |\n| --- | --- | --- |\n" + rows
+	}
 	if cmd.Example != "" {
 		text += "\nExamples:\n\n```sh" + strings.ReplaceAll("\n"+cmd.Example, "\n  ", "\n") + "\n```\n"
 	}

@@ -82,7 +82,7 @@ func TestADraftWithFilesCanBePlayed(t *testing.T) {
 	}
 	args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir)
 	out, _, err := quorumlab(t, "ssh server-2 '/opt/*/hi'; stat -c %a key\n", args...)
-	if err != nil || !strings.HasSuffix(out, "\non server-2\n600\n") {
+	if err != notPassed || !strings.HasSuffix(out, "\non server-2\n600\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
 	task, _ := os.ReadFile(filepath.Join(dir, "task.md"))
@@ -102,11 +102,11 @@ func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
 	solution := filepath.Join(dir, "solution.sh")
 	args := withLab(t, "play", "--json", "--exercise", "my-exercise", "--exercises", dir, solution)
 	plain, result, err := quorumlab(t, "", args...)
-	if err != nil || strings.Contains(result, "the-answer") {
+	if err != notPassed || strings.Contains(result, "the-answer") {
 		t.Errorf("without --trace: %v\n%s", err, result)
 	}
 	traced, notes, err := quorumlab(t, "", append(args, "--trace")...)
-	if err != nil || !strings.Contains(notes, "check: `grep -q the-answer` exited with status 1") {
+	if err != notPassed || !strings.Contains(notes, "check: `grep -q the-answer` exited with status 1") {
 		t.Errorf("with --trace: %v\n%s", err, notes)
 	}
 	if traced != plain || !strings.HasPrefix(notes, result) {
@@ -117,20 +117,17 @@ func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
 func TestPlayReportsAFailedSetup(t *testing.T) {
 	for fault, want := range map[string]string{
 		"lab kil m2; sleep 1":       "yaml:8: fault: `lab kil m2` exited",
-		"etcdctl put a 1 --leese 3": "unknown flag: --leese\nThe setup failed",
+		"etcdctl put a 1 --leese 3": "unknown flag: --leese",
 		"cat missing":               "yaml:8: fault: `cat missing` exited",
-		"cat missing; true":         "",
+		"cat missing; true":         "yaml:8: fault: `cat missing` exited",
+		"cat missing || true":       "",
 	} {
 		dir, edit := newExercise(t)
 		edit("start: |\n", "fault: "+fault+"\nstart: |\n")
 		args := withLab(t, "play", "--exercise", "my-exercise", "--exercises", dir, filepath.Join(dir, "solution.sh"))
-		_, errs, err := quorumlab(t, "", args...)
-		if err != nil || !strings.Contains(errs, want) || strings.Contains(errs, "warning:") != (want != "") {
-			t.Errorf("%s: want %q, got %v\n%s", fault, want, err, errs)
-		}
-		out, _, err := quorumlab(t, "", append(args, "--strict")...)
-		if refused := err != nil && out == ""; refused != (want != "") {
-			t.Errorf("%s, with --strict: %v\n%s", fault, err, out)
+		out, errs, err := quorumlab(t, "", args...)
+		if refused := err != nil && out == ""; refused != (want != "") || !strings.Contains(errs, want) {
+			t.Errorf("%s: want %q, got %v\n%s%s", fault, want, err, out, errs)
 		}
 	}
 }

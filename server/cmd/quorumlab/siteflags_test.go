@@ -14,7 +14,7 @@ func TestSiteFlags(t *testing.T) {
 	for line, want := range map[string]string{
 		"play --members 3 --site east=4":              `--site "east=4": the sites need more members`,
 		"play --topology stacked --site east=m1":      `there is no machine "m1"`,
-		"play --exercise kill-the-leader --site a=3":  "cannot be used with an exercise",
+		"play --exercise kill-the-leader --site a=3":  "cannot be used with --exercise",
 		"up --site east=2 --rtt east,north=1ms":       `--rtt "east,north=1ms": there is no site "north"`,
 		"up --exercise exact-counter --site a=3 -- a": "cannot be used with an exercise",
 	} {

@@ -57,7 +57,9 @@ func TestTutorial_slow(t *testing.T) {
 	learner, err := room.Join(ctx, server, "Learner")
 	must(err)
 	const attempt = "play --exercises course --exercise our-outage --record attempt.json"
-	run("", attempt)
+	if _, _, err := quorumlab(t, "", strings.Fields(attempt)...); err != notPassed {
+		t.Fatalf("an untouched attempt: %v", err)
+	}
 	rec, err := console.ReadRecording("attempt.json")
 	must(err)
 	rec, err = learner.Own(ctx, rec)

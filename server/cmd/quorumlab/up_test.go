@@ -118,7 +118,7 @@ func TestUpRunsACommand(t *testing.T) {
 func TestAGradedRunTakesNoRealClients(t *testing.T) {
 	needSite(t)
 	file := filepath.Join(t.TempDir(), "run.json")
-	if _, _, err := quorumlab(t, "", "play", "--exercise", "put-and-get", "--record", file); err != nil {
+	if _, _, err := quorumlab(t, "", "play", "--exercise", "put-and-get", "--record", file); err != notPassed {
 		t.Fatal(err)
 	}
 	rec, err := console.ReadRecording(file)

@@ -2,15 +2,10 @@
 package cli
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"io"
-	"os"
 
 	"github.com/spf13/cobra"
-
-	"quorumlab/internal/savedtext"
 )
 
 var ErrFirstSeed = errors.New("--first 0: seeds start at 1")
@@ -32,21 +27,6 @@ func NoArgs(cmd *cobra.Command, args []string) error {
 	return fmt.Errorf("unknown command %q; expected one of:%s", args[0], names)
 }
 
-func OpenScript(cmd *cobra.Command, args []string) (io.ReadCloser, error) {
-	if len(args) == 0 || args[0] == "-" {
-		return io.NopCloser(cmd.InOrStdin()), nil
-	}
-	data, err := os.ReadFile(args[0])
-	if err != nil {
-		return nil, err
-	}
-	text, err := savedtext.Text(data)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", args[0], err)
-	}
-	return io.NopCloser(bytes.NewReader(text)), nil
-}
-
 // What play and up say about --snapshot.
 const (
 	SnapshotFormats    = "plain, compressed, or in a tar or zip archive, up to 128 MiB"
@@ -55,10 +35,3 @@ const (
 
 // StrictUsage describes --strict, for `quorumlab play` and `quorumlab up`.
 const StrictUsage = "exit with status 1 if a command of the script fails, or if the script does not finish"
-
-func ScriptName(args []string) string {
-	if len(args) == 0 || args[0] == "-" {
-		return "standard input"
-	}
-	return args[0]
-}

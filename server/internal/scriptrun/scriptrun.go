@@ -3,6 +3,7 @@ package scriptrun
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,9 @@ import (
 	"quorumlab/server/internal/strict"
 	"quorumlab/server/play"
 )
+
+// ErrNotPassed is the verdict on an attempt that ran to its end. Its result has been printed.
+var ErrNotPassed error = &console.Failure{Text: "the attempt did not pass"}
 
 // Session is one run of `quorumlab play`.
 type Session struct {
@@ -52,16 +56,15 @@ type Session struct {
 	Out       io.Writer
 	Errs      io.Writer
 
+	ScriptName  string // for errors
 	EtcdVersion string // as the user typed it; empty if the snapshot or the default decides
 
 	undelivered error // why files of `lab download` were not saved
+	rejected    error // why the lab did not take a line
 }
 
 // ChooseEtcd applies --etcd-version. Call it before [Session.ReadSnapshot].
 func (p *Session) ChooseEtcd() error {
-	if p.EtcdVersion != "" && p.Exercise != "" {
-		return errors.New("--etcd-version cannot be used with --exercise or --incident, which define their own cluster")
-	}
 	if err := p.World.SetEtcd(p.EtcdVersion); err != nil {
 		return fmt.Errorf("--etcd-version: %w", err)
 	}
@@ -80,10 +83,7 @@ func (p *Session) options(membersAsked bool) (play.Options, error) {
 			p.World.Shell = ""
 		}
 	}
-	if p.Exercise != "" && p.Sites.Given() {
-		return play.Options{}, errors.New("--site and --rtt cannot be used with an exercise, which defines its own cluster")
-	}
-	if err := p.Sites.Apply(&p.World, membersAsked, p.Errs); err != nil {
+	if err := p.Sites.Apply(&p.World, membersAsked); err != nil {
 		return play.Options{}, err
 	}
 	options := play.Options{World: p.World, Seed: p.Seed, Patience: p.Patience}
@@ -97,9 +97,6 @@ func (p *Session) options(membersAsked bool) (play.Options, error) {
 	}
 	if err := p.transfers(&options); err != nil || p.Exercise == "" {
 		return options, err
-	}
-	if membersAsked || p.TLS {
-		return options, errors.New("--members and --tls cannot be used with --exercise, which defines its own cluster")
 	}
 	exercise, err := course.FindExercise(p.Exercise, p.Folders)
 	if err != nil {
@@ -181,25 +178,34 @@ func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader
 			}
 		}
 	}
-	return errors.Join(p.finish(player, err), p.undelivered)
+	if err = errors.Join(p.finish(player, err), p.undelivered); err != nil {
+		return err
+	}
+	if player.Exercise() != nil && !(&gradereport.Result{Verdict: player.Verdict()}).Passed() {
+		return ErrNotPassed
+	}
+	return nil
 }
 
 // typeScript types the lines, whether their commands fail or not.
 func (p *Session) typeScript(player *play.Player, script io.Reader) error {
 	lines := bufio.NewScanner(script)
-	lines.Buffer(nil, 1<<20)
+	lines.Buffer(nil, strict.MaxLineBytes)
 	p.prompt(player)
-	for lines.Scan() {
-		if err := player.Line(p.fill(lines.Text())); err != nil {
-			return err
+	number := 1
+	for ; lines.Scan(); number++ {
+		if err := cmp.Or(player.Line(p.fill(lines.Text())), p.rejected); err != nil {
+			return fmt.Errorf("%s: line %d: %w", p.ScriptName, number, err)
 		}
 		if p.Typed && p.explain != "" && player.Decided() {
 			break
 		}
 		p.prompt(player)
 	}
-	if err := lines.Err(); err != nil {
-		return err
+	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
+		return fmt.Errorf("%s: line %d: the line is longer than %d KiB", p.ScriptName, number, strict.MaxLineBytes>>10)
+	} else if err != nil {
+		return fmt.Errorf("%s: %w", p.ScriptName, err)
 	}
 	if player.Incomplete() {
 		return errors.New("the script ended in the middle of a command; look for an unclosed quote, block or here-document")

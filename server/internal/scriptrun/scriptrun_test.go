@@ -54,20 +54,10 @@ func TestScriptStopsOnlyWhereItMust(t *testing.T) {
 	}
 }
 
-func TestExerciseRefusesSettingsThatItWouldIgnore(t *testing.T) {
-	for _, c := range []struct {
-		session      Session
-		membersAsked bool
-		want         string
-	}{
-		{Session{Exercise: "split-six"}, true, "--members and --tls cannot be used with --exercise"},
-		{Session{Exercise: "split-six", TLS: true}, false, "--members and --tls cannot be used with --exercise"},
-		{Session{Exercise: "exact-counter"}, false, "`quorumlab up --exercise exact-counter -- COMMAND`"},
-	} {
-		c.session.Errs = io.Discard
-		if _, err := c.session.options(c.membersAsked); err == nil || !strings.Contains(err.Error(), c.want) {
-			t.Errorf("got %v, want %q", err, c.want)
-		}
+func TestAProgrammingExerciseNeedsUp(t *testing.T) {
+	session := Session{Exercise: "exact-counter", Errs: io.Discard}
+	if _, err := session.options(false); err == nil || !strings.Contains(err.Error(), "`quorumlab up --exercise exact-counter -- COMMAND`") {
+		t.Errorf("got %v", err)
 	}
 }
 

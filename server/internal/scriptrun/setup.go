@@ -14,7 +14,7 @@ import (
 	"quorumlab/server/play"
 )
 
-// start is play.Start, and also reports what went wrong in the exercise's setup. With --strict, that is an error.
+// start is play.Start, but fails if the exercise's setup did, because the cluster then does not match the task.
 func (p *Session) start(ctx context.Context, module *host.Module, options play.Options) (*play.Player, error) {
 	var failures []string
 	inSetup := options.Exercise != nil
@@ -22,7 +22,7 @@ func (p *Session) start(ctx context.Context, module *host.Module, options play.O
 		if inSetup {
 			failures = append(failures, text)
 		} else {
-			fmt.Fprintln(p.Errs, "quorumlab: the lab rejected the input:", text)
+			p.rejected = errors.New("the lab rejected it: " + text)
 		}
 	}
 	var tracing sync.WaitGroup
@@ -36,22 +36,14 @@ func (p *Session) start(ctx context.Context, module *host.Module, options play.O
 	tracing.Wait()
 	inSetup = false
 
-	mistyped := p.trace.Errors()
-	p.tell("warning:", mistyped)
-	if p.Traced || len(failures) > 0 { // otherwise the command may fail on purpose, and would reveal the fault
-		p.tell("warning:", p.trace.Warnings())
+	if traced := append(p.trace.Errors(), p.trace.Warnings()...); len(traced) > 0 { // these name the file and the line
+		failures = traced
 	}
-	if len(mistyped)+len(p.trace.Warnings()) == 0 {
-		p.tell("warning:", failures)
-	}
-	if len(failures)+len(mistyped) == 0 {
+	if err != nil || len(failures) == 0 {
 		return player, err
 	}
-	if err == nil && p.Strict {
-		return player, errors.New("--strict: the script did not run, because the exercise's setup failed")
-	}
-	fmt.Fprint(p.Errs, "The setup failed, so the cluster may not match the task.\n\n")
-	return player, err
+	p.tell("error:", failures)
+	return player, errors.New("the script did not run, because the exercise's setup failed")
 }
 
 // TraceSetup runs only the setup of the trace's exercise. Errors of the simulation are left to the run that plays it.

@@ -16,8 +16,8 @@ import (
 	"quorumlab/lab/event"
 )
 
-// maxLineBytes is above the shell's limit for a command, and keeps a line within the lab's limit for an input.
-const maxLineBytes = 128 << 10
+// MaxLineBytes is above the shell's limit for a command, and keeps a line within the lab's limit for an input.
+const MaxLineBytes = 128 << 10
 
 // maxExits is above the number of shells that a terminal can nest.
 const maxExits = 256
@@ -53,7 +53,7 @@ func New(file string) *Test {
 // adds `exit`. enter must type the line and wait until the terminal asks for another. Run returns only its errors.
 func (t *Test) Run(script io.Reader, enter func(line string) error) error {
 	lines := bufio.NewScanner(script)
-	lines.Buffer(nil, maxLineBytes)
+	lines.Buffer(nil, MaxLineBytes)
 	for t.continues() && lines.Scan() {
 		t.mu.Lock()
 		t.lines = append(t.lines, lines.Text())
@@ -71,7 +71,7 @@ func (t *Test) Run(script io.Reader, enter func(line string) error) error {
 	defer t.mu.Unlock()
 	switch err := lines.Err(); {
 	case errors.Is(err, bufio.ErrTooLong):
-		t.fail(len(t.lines), "the line is longer than %d KiB", maxLineBytes>>10)
+		t.fail(len(t.lines), "the line is longer than %d KiB", MaxLineBytes>>10)
 	case err != nil:
 		t.fail(len(t.lines), "%v", err)
 	case t.finished < len(t.lines):

@@ -106,7 +106,7 @@ func TestFailuresCannotHide(t *testing.T) {
 			{"lab kill \\", "line 1: the script ends inside this command"},
 			{"read x\nlab kill m1", "line 1: `read x` is waiting for input"},
 			{"sleep 100", "line 1: `sleep 100` did not finish in time"},
-			{"true\n" + strings.Repeat("x", maxLineBytes), "line 2: the line is longer than 128 KiB"},
+			{"true\n" + strings.Repeat("x", MaxLineBytes), "line 2: the line is longer than 128 KiB"},
 			{"true\nsleep 100 &\ntrue", "line 2: the background job `sleep 100` did not finish in time"},
 			{"lab drop snapshot m1 workstation", "line 1: `lab drop snapshot m1 workstation` matched no message in time"},
 

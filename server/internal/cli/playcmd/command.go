@@ -2,32 +2,57 @@
 package playcmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
-	"os"
+	"slices"
 	"time"
 
-	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"quorumlab/exercises"
+	"quorumlab/lab/recording"
 	"quorumlab/server/internal/backupfile"
 	"quorumlab/server/internal/cli"
+	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/internal/scriptrun"
 	"quorumlab/server/internal/strict"
 )
 
+// clusterFlags describe the cluster, which an exercise defines itself.
+var clusterFlags = []string{"members", "topology", "workers", "tls", "data", "on", "site", "rtt", "etcd-version"}
+
+// checkFlags refuses every flag that would have no effect.
+func checkFlags(p *scriptrun.Session, cmd *cobra.Command) error {
+	given := cmd.Flags().Changed
+	switch {
+	case given("members") && (p.World.Members < 1 || p.World.Members > recording.MaxMembers):
+		return fmt.Errorf("--members %d: expected 1 to %d", p.World.Members, recording.MaxMembers)
+	case given("workers") && (p.World.Workers < 1 || p.World.Workers > recording.MaxWorkers):
+		return fmt.Errorf("--workers %d: expected 1 to %d", p.World.Workers, recording.MaxWorkers)
+	case p.Patience <= 0:
+		return fmt.Errorf("--patience %v: expected a positive duration", p.Patience)
+	case given("exercises") && p.Exercise == "" && !given("incident"):
+		return errors.New("--exercises only loads exercises; to play one, add --exercise ID")
+	}
+	return cmp.Or(
+		cli.Excludes(cmd, "incident", "because the number determines the whole incident",
+			slices.Concat([]string{"exercise", "learner", "seed"}, clusterFlags)...),
+		cli.Excludes(cmd, "exercise", "which defines its own cluster", clusterFlags...),
+		cli.Excludes(cmd, "learner", "which determines the seed", "seed"),
+		cli.Excludes(cmd, "topology", "which has its own data and certificates", "data", "tls"),
+		cli.Excludes(cmd, "record", "whose inputs must be those of a learner", "trace"),
+		cli.Requires(cmd, "exercise", "trace", "learner"),
+		cli.Requires(cmd, "topology", "workers"),
+	)
+}
+
 // selectIncident applies --incident, which determines the exercise, the seed and the cluster.
 func selectIncident(p *scriptrun.Session, cmd *cobra.Command) error {
 	if !cmd.Flags().Changed("incident") {
 		return nil
-	}
-	for _, name := range []string{"exercise", "learner", "seed", "members", "topology", "workers", "tls", "data", "on"} {
-		if cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s cannot be used with --incident, because the number determines the whole incident", name)
-		}
 	}
 	number, err := exercises.ParseIncident(p.Incident)
 	if err != nil {
@@ -53,7 +78,8 @@ command that must or may fail.
 
 With --exercise, the simulation continues after the script until the result of
 every step is final. The task and the result are printed to standard error.
-With --incident, it also waits for the verification of a repair to finish.`,
+With --incident, it also waits for the verification of a repair to finish. With
+either, the exit status is 0 only if the attempt passes.`,
 		Example: `  quorumlab play solution.sh
   quorumlab play --strict rehearsal.sh
   echo 'etcdctl put name John && etcdctl get name' | quorumlab play
@@ -64,25 +90,21 @@ With --incident, it also waits for the verification of a repair to finish.`,
 		Args: cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			p.Out, p.Errs = cmd.OutOrStdout(), cmd.ErrOrStderr()
-			if p.Traced && p.Exercise == "" {
-				return errors.New("--trace requires --exercise")
-			} else if p.Traced && p.Record != "" {
-				return errors.New("--trace cannot be used with --record, whose inputs must be those of a learner")
-			}
-			if err := selectIncident(p, cmd); err != nil {
+			if err := checkFlags(p, cmd); err != nil {
 				return err
 			}
-			if len(p.Folders) > 0 && p.Exercise == "" {
-				fmt.Fprintln(p.Errs, "warning: --exercises only loads exercises. To play one, add --exercise ID.")
+			if err := cmp.Or(selectIncident(p, cmd), console.CheckWritable("--record", p.Record, args...)); err != nil {
+				return err
 			}
+			p.ScriptName = cli.ScriptName(args)
 			script, err := cli.OpenScript(cmd, args)
 			if err != nil {
 				return err
 			}
 			defer script.Close()
-			p.Typed = len(args) == 0 && cmd.InOrStdin() == os.Stdin && isatty.IsTerminal(os.Stdin.Fd())
+			p.Typed = cli.IsTyped(cmd, args)
 			if p.Strict {
-				p.Test = strict.New(cli.ScriptName(args))
+				p.Test = strict.New(p.ScriptName)
 			}
 			if err := p.ChooseEtcd(); err != nil {
 				return err

@@ -3,6 +3,7 @@ package provecmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -157,17 +158,20 @@ func (p *proving) keepFailure(v *prove.Verdict, judged bool) error {
 		return err
 	}
 	name := filepath.Join(p.keep, fmt.Sprintf("seed-%d", v.Seed))
-	fmt.Fprintf(p.out, "  saved %s.json (recording) and %s.html (history diagram)\n", name, name)
-	if err := console.WriteRecording(name+".json", v.Recording); err != nil || !judged {
+	if err := console.WriteRecording(name+".json", v.Recording); err != nil {
 		return err
+	}
+	fmt.Fprintf(p.out, "  saved %s.json (recording)\n", name)
+	if !judged {
+		return nil
 	}
 	file, err := os.Create(name + ".html")
 	if err != nil {
 		return err
 	}
-	if err := v.Visualize(file); err != nil {
-		file.Close()
+	if err := errors.Join(v.Visualize(file), file.Close()); err != nil {
 		return err
 	}
-	return file.Close()
+	fmt.Fprintf(p.out, "  saved %s.html (history diagram)\n", name)
+	return nil
 }

@@ -3,7 +3,6 @@ package transcriptcmd
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -69,6 +68,9 @@ lab/testdata/kubernetes/README.md.`,
 			if err != nil {
 				return err
 			}
+			if err := t.checkOutputs(files); err != nil {
+				return err
+			}
 			if t.rules, err = scenario.LoadRules(t.classes...); err != nil {
 				return err
 			}
@@ -102,6 +104,34 @@ func (t *transcribing) check() error {
 	return nil
 }
 
+// checkOutputs creates the directories for --out and --record, and fails if a file there would replace a scenario or
+// another result.
+func (t *transcribing) checkOutputs(files []string) error {
+	for _, dir := range []string{t.dir, t.record} {
+		if dir == "" {
+			continue
+		}
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			return err
+		}
+		named := map[string]string{}
+		for _, file := range files {
+			base := filepath.Base(file)
+			if other, taken := named[base]; taken {
+				return fmt.Errorf("%s and %s would have the same name in %s", other, file, dir)
+			}
+			named[base] = file
+			if dir != t.dir {
+				continue
+			}
+			if err := console.CheckWritable("--out", filepath.Join(dir, base), file); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 func readScenarios(files []string) ([]*scenario.Scenario, error) {
 	all := make([]*scenario.Scenario, len(files))
 	for i, file := range files {
@@ -122,14 +152,6 @@ type transcribed struct {
 }
 
 func (t *transcribing) run(ctx context.Context, scenarios []*scenario.Scenario) error {
-	for _, dir := range []string{t.dir, t.record} {
-		if dir == "" {
-			continue
-		}
-		if err := os.MkdirAll(dir, 0o777); err != nil {
-			return err
-		}
-	}
 	results := t.replay(ctx, scenarios)
 	matched, total, failed := 0, 0, false
 	for i, s := range scenarios {
@@ -207,22 +229,15 @@ func (t *transcribing) report(s *scenario.Scenario, one *transcribed) error {
 		}
 	}
 	base := filepath.Base(s.File)
-	return errors.Join(
-		write(t.dir, base, func() ([]byte, error) { return transcript.Text(one.result.Recorded), nil }),
-		write(t.record, strings.TrimSuffix(base, ".jsonl")+".json", func() ([]byte, error) { return json.Marshal(one.result.Run) }),
-	)
-}
-
-// write writes a file of a folder; without one, nothing.
-func write(dir, name string, text func() ([]byte, error)) error {
-	if dir == "" {
+	if t.dir != "" {
+		if err := console.WritePrivate(filepath.Join(t.dir, base), transcript.Text(one.result.Recorded)); err != nil {
+			return err
+		}
+	}
+	if t.record == "" {
 		return nil
 	}
-	b, err := text()
-	if err != nil {
-		return err
-	}
-	return os.WriteFile(filepath.Join(dir, name), b, 0o666)
+	return console.WriteRecording(filepath.Join(t.record, strings.TrimSuffix(base, ".jsonl")+".json"), one.result.Run)
 }
 
 // jsonDifference is one command that does not match.
