@@ -3,7 +3,6 @@ package gradereport
 
 import (
 	"cmp"
-	"encoding/csv"
 	"fmt"
 	"io"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/internal/plainjson"
 	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/safecsv"
 	"quorumlab/server/judge"
 	"quorumlab/server/verdict"
 )
@@ -39,9 +39,11 @@ func (g *Printer) PrintJSON(r *Result) error {
 }
 
 func (g *Printer) PrintCSV(r *Result) error {
-	w := csv.NewWriter(g.Out)
+	var rows [][]string
 	if g.lines == 0 {
-		_ = w.Write([]string{"file", "exercise", "passed", "points", "of", "seconds", "commands", "unavailable_ms", "revealed", "stops_at", "error"})
+		rows = append(rows, []string{
+			"file", "exercise", "passed", "points", "of", "seconds", "commands", "unavailable_ms", "revealed", "stops_at", "error",
+		})
 	}
 	g.lines++
 	row := []string{r.File, "", "false", "0", "", "", "", "", "", "", r.Error}
@@ -52,9 +54,7 @@ func (g *Printer) PrintCSV(r *Result) error {
 			strconv.FormatBool(v.Revealed), v.StopsAt(), "",
 		}
 	}
-	_ = w.Write(row)
-	w.Flush()
-	return w.Error()
+	return safecsv.Write(g.Out, safecsv.Plain, append(rows, row)...)
 }
 
 func (g *Printer) Print(r *Result) error {

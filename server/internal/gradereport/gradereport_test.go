@@ -26,3 +26,14 @@ func TestBrokenRuleIsReportedOnceAndAsARule(t *testing.T) {
 		}
 	}
 }
+
+// Learners name the files that they submit, and an error can quote their content.
+func TestCSVHasNoFormulas(t *testing.T) {
+	var out strings.Builder
+	if err := (&Printer{Out: &out}).PrintCSV(&Result{File: "=1+1.json", Error: "unknown x;@A1\n=2"}); err != nil {
+		t.Fatal(err)
+	}
+	if want := "error\n'=1+1.json,,false,0,,,,,,,unknown x;'@A1 =2\n"; !strings.HasSuffix(out.String(), want) {
+		t.Errorf("got %q", &out)
+	}
+}

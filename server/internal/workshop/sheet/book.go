@@ -1,11 +1,12 @@
 package sheet
 
 import (
-	"encoding/csv"
 	"io"
 	"math"
 	"slices"
 	"strconv"
+
+	"quorumlab/server/internal/safecsv"
 )
 
 // Book is a gradebook.
@@ -58,7 +59,7 @@ func (b *Book) CSV(w io.Writer) error {
 			lines[i+1] = append(lines[i+1], r.Enrollment)
 		}
 	}
-	return write(w, lines)
+	return safecsv.Write(w, safecsv.Excel, lines...)
 }
 
 // These columns follow the grades, because released scripts find the other columns by position.
@@ -71,18 +72,9 @@ func (r *Row) summary() []string { return []string{number(r.Total), r.ID} }
 
 func (r *Row) roster() []string {
 	if !strong(Person{Name: r.Name, Key: r.Key}) {
-		return []string{"", identifier(r.Email)}
+		return []string{"", Clean(r.Email)}
 	}
-	return []string{identifier(r.Key), identifier(r.Email)}
-}
-
-func write(w io.Writer, lines [][]string) error {
-	if _, err := io.WriteString(w, "\ufeff"); err != nil {
-		return err
-	}
-	out := csv.NewWriter(w)
-	out.UseCRLF = true
-	return out.WriteAll(lines)
+	return []string{Clean(r.Key), Clean(r.Email)}
 }
 
 // headings are the titles of the exercises, with the id where two would be the same.
@@ -130,5 +122,5 @@ func Table(w io.Writer, rows [][]string) error {
 		}
 		lines = append(lines, line)
 	}
-	return write(w, lines)
+	return safecsv.Write(w, safecsv.Excel, lines...)
 }

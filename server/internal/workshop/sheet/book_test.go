@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"encoding/csv"
+	"errors"
 	"math/rand/v2"
 	"strings"
 	"testing"
@@ -104,8 +105,11 @@ func TestWriters(t *testing.T) {
 }
 
 func TestTextStaysText(t *testing.T) {
-	for _, name := range []string{"=1+1", "+1", "-1", "@A1", " =1", "\t=1", "\r=1", "'=1", `"=1`, "＝1", "＋1", "－1", "＠A1", "\u00a0@x", "007", "1E5", "3/4", "'7"} {
-		if got := quote(name); !strings.HasPrefix(got, "'") || unquote(got) != Clean(name) {
+	for _, name := range []string{
+		"=1+1", "+1", "-1", "@A1", " =1", "\t=1", "\r=1", "'=1", "＝1", "＋1", "－1", "＠A1", "\u00a0@x", "007", "1E5", "3/4", "'7",
+	} {
+		file := written(t, func(w *strings.Builder) error { return Table(w, [][]string{{name}}) })
+		if got := strings.Trim(file, "\ufeff\r\n"); !strings.HasPrefix(got, "'") || unquote(got) != Clean(name) {
 			t.Errorf("%q is written as %q and read as %q", name, got, unquote(got))
 		}
 	}
@@ -158,5 +162,24 @@ func TestNamesComeBack(t *testing.T) {
 		if _, err := csv.NewReader(strings.NewReader(data)).ReadAll(); err != nil {
 			t.Fatalf("%q: %v", data, err)
 		}
+	}
+}
+
+func TestNoExportHasAFormulaAfterASemicolon(t *testing.T) {
+	const typed = "x;=1+1"
+	b := &Book{
+		Exercises: []Exercise{{ID: "a", Title: typed}},
+		Parts:     []Part{{Title: typed}},
+		Rows: []Row{{
+			Name: typed, Key: typed, Email: typed, Group: typed, LMS: map[string]string{ID: typed, Section: typed},
+			Cells: []Cell{{}}, Subtotals: []float64{0},
+		}},
+	}
+	all := written(t, func(w *strings.Builder) error {
+		_, err := b.Moodle(w)
+		return errors.Join(err, b.CSV(w), b.Canvas(w), Table(w, [][]string{{typed}}))
+	})
+	if strings.Contains(all, ";=") || !strings.Contains(all, "x;'=1+1") {
+		t.Errorf("got %s", all)
 	}
 }

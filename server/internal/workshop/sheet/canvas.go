@@ -5,6 +5,8 @@ import (
 	"io"
 	"slices"
 	"strconv"
+
+	"quorumlab/server/internal/safecsv"
 )
 
 // canvasIgnored are the headings of the total and the identifiers. Canvas honors “(read only)” only if it finds every
@@ -48,9 +50,9 @@ func (b *Book) Canvas(w io.Writer) error {
 	for _, r := range b.Rows {
 		line := []string{quote(cmp.Or(r.LMS[Student], r.Name))}
 		for _, column := range columns[1:] {
-			line = append(line, identifier(r.LMS[column]))
+			line = append(line, Clean(r.LMS[column]))
 		}
 		lines = append(lines, slices.Concat(line, r.marks(""), r.summary(), r.roster()))
 	}
-	return write(w, lines)
+	return safecsv.Write(w, safecsv.Excel, lines...)
 }

@@ -6,6 +6,8 @@ import (
 	"unicode"
 
 	"golang.org/x/text/unicode/norm"
+
+	"quorumlab/server/internal/safecsv"
 )
 
 // Clean makes one line of a cell or a name, and one form of letters that have two (é as one
@@ -25,36 +27,22 @@ func Clean(s string) string {
 	return s
 }
 
-// quote keeps what somebody has typed text in a spreadsheet; unquote takes that back.
-// Marks are written without it.
+// quote keeps a name from being read as a number, a date or a time. Identifiers are written without it, because a
+// platform looks for them as they are.
 func quote(s string) string {
-	if s = Clean(s); calculated(s) || counted.MatchString(s) {
+	if s = Clean(s); counted.MatchString(s) {
 		return "'" + s
 	}
 	return s
 }
 
-// identifier is quote for what a platform looks for, which is often a number.
-func identifier(s string) string {
-	if s = Clean(s); calculated(s) {
-		return "'" + s
-	}
-	return s
-}
-
+// unquote restores a cell of one of our exports.
 func unquote(s string) string {
-	if rest, ok := strings.CutPrefix(s, "'"); ok && (calculated(rest) || counted.MatchString(rest)) {
+	if rest, ok := strings.CutPrefix(s, "'"); ok && counted.MatchString(rest) {
 		return rest
 	}
-	return s
+	return safecsv.Unguard(s)
 }
 
 // counted is text that a spreadsheet takes for a number, a date or a time: 007, 1E5, 3/4.
 var counted = regexp.MustCompile(`^['"\s]*\d[\d\s.,:/eE%-]*$`)
-
-// calculated tells whether a spreadsheet takes a cell for a formula, or may do so after
-// a quote or a space went missing on the way.
-func calculated(s string) bool {
-	s = strings.TrimLeftFunc(s, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune(`'"`, r) })
-	return strings.IndexAny(s, "=+-@＝＋－＠") == 0
-}

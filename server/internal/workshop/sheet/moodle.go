@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"io"
 	"slices"
+
+	"quorumlab/server/internal/safecsv"
 )
 
 // Moodle writes a file for “Import > CSV file” in a gradebook of Moodle, and gives those
@@ -38,10 +40,10 @@ func (b *Book) Moodle(w io.Writer) (without []Row, err error) {
 		if first+last == "" {
 			first = r.Name
 		}
-		person := []string{quote(first), quote(last), identifier(id)}
+		person := []string{quote(first), quote(last), Clean(id)}
 		lines = append(lines, slices.Concat(person, r.marks("-"), r.summary(), b.partCells(r))) // "-": no grade
 	}
-	return without, write(w, lines)
+	return without, safecsv.Write(w, safecsv.Excel, lines...)
 }
 
 // moodle is what a row has in a column by which Moodle finds people.
