@@ -102,6 +102,17 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   await press("Update preview");
   await page.getByRole("row", { name: "Kai K7 New" }).waitFor();
   await follow("Cancel");
+  const buffer = Buffer.from("Name\r\nAy\xfee Y\xfdlmaz\r\n", "latin1");
+  await page.getByLabel("Excel or CSV file").setInputFiles({ name: "turkish.csv", mimeType: "text/csv", buffer });
+  await press("Preview import");
+  await inspect("roster-encoding");
+  await page.getByRole("radio", { name: /Western European .Windows-1252. Ayþe Yýlmaz/ }).focus();
+  for (const key of ["ArrowDown", "ArrowDown", "Tab", "Enter"]) {
+    await page.keyboard.press(key);
+  }
+  await page.getByRole("row", { name: "Ayşe Yılmaz New" }).waitFor();
+  await inspect("roster-decoded");
+  await follow("Cancel");
   await page.getByLabel("Excel or CSV file").setInputFiles("server/internal/workshop/sheet/testdata/list.xlsx");
   await press("Preview import");
   await inspect("roster");

@@ -9,7 +9,7 @@ import (
 // File is a class list that has been split into cells.
 type File struct {
 	found  *table
-	source []Remark // about the encoding or the worksheet
+	source []Remark // about the worksheet
 }
 
 // Layout says which rows of a [File] are people, and what its columns contain.
@@ -30,20 +30,19 @@ func Roles() (usual, canvas []string) {
 }
 
 // Open splits a class list into cells and detects its layout. It fails only if no layout could help.
-func Open(data []byte) (*File, error) {
+// encoding is the name of one of the file's [Encodings], if it has any.
+func Open(data []byte, encoding string) (*File, error) {
 	data, sheetNote, err := fromWorkbook(data)
 	if err != nil {
 		return nil, err
 	}
-	text, assumed, err := decode(data)
+	text, err := decode(data, encoding)
 	if err != nil {
 		return nil, err
 	}
 	f := &File{}
-	for _, note := range []*Remark{assumed, sheetNote} {
-		if note != nil {
-			f.source = append(f.source, *note)
-		}
+	if sheetNote != nil {
+		f.source = []Remark{*sheetNote}
 	}
 	if f.found, err = find(text); err != nil {
 		return nil, err

@@ -91,7 +91,7 @@ func TestNumbersInWorkbooks(t *testing.T) {
 }
 
 func TestAssignedColumns(t *testing.T) {
-	f, err := Open([]byte("Class of spring\nWho;Badge;Contact;Day\nAda;7;a@x.org;Mon\nBen;8;b@x.org;Tue\n"))
+	f, err := Open([]byte("Class of spring\nWho;Badge;Contact;Day\nAda;7;a@x.org;Mon\nBen;8;b@x.org;Tue\n"), "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -10,11 +11,14 @@ import (
 	"time"
 	"unicode/utf16"
 
+	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/charmap"
+	"golang.org/x/text/encoding/japanese"
+	"golang.org/x/text/encoding/simplifiedchinese"
 )
 
 // in writes a text in a code page.
-func in(page *charmap.Charmap, text string) string {
+func in(page encoding.Encoding, text string) string {
 	data, err := page.NewEncoder().String(text)
 	if err != nil {
 		panic(err)
@@ -96,23 +100,39 @@ func TestRead(t *testing.T) {
 	}
 }
 
-func TestCodePages(t *testing.T) {
+func TestACodePageIsChosenAndNeverGuessed(t *testing.T) {
 	for _, test := range []struct {
-		page        *charmap.Charmap
-		names, want string
+		page          encoding.Encoding
+		names, chosen string
 	}{
 		{charmap.Windows1252, "Jürgen Müller\nRené Élan\nÅsa Öberg\nSiân O’Brien", "Windows-1252"},
-		{charmap.Windows1252, "René", "Windows-1252"},
+		{charmap.Windows1254, "Ayşe Yılmaz\nİbrahim Doğan", "Windows-1254"},
 		{charmap.Windows1250, "Łukasz Wiśniewski\nZdeněk Dvořák\nŽofie Šimková", "Windows-1250"},
 		{charmap.Windows1251, "Иван Петров\nОльга Толстая\nПётр Чехов", "Windows-1251"},
 		{charmap.Windows1253, "Γιώργος Παπαδόπουλος\nΕλένη Νικολάου", "Windows-1253"},
 		{charmap.Windows1255, "משה כהן\nשרה לוי", "Windows-1255"},
 		{charmap.Windows1256, "محمد علي\nفاطمة حسن", "Windows-1256"},
-		{charmap.Macintosh, "Jürgen Müller\nRené Élan\nJosé Muñoz", "Mac Roman"},
-		{charmap.CodePage850, "Jürgen Müller\nRené Elan\nJosé Muñoz", "code page 850"},
+		{charmap.Macintosh, "Jürgen Müller\nRené Élan\nJosé Muñoz", "Macintosh"},
+		{charmap.CodePage850, "Jürgen Müller\nRené Elan\nJosé Muñoz", "CP850"},
+		{japanese.ShiftJIS, "ポール 山田\n佐藤 花子", "Shift_JIS"}, // the second byte of ポ is that of "|"
+		{simplifiedchinese.GBK, "王伟\n李娜", "GBK"},
 	} {
-		t.Run(test.want, func(t *testing.T) {
-			roster, err := read([]byte("Name\n" + in(test.page, test.names)))
+		t.Run(test.chosen, func(t *testing.T) {
+			rows := strings.ReplaceAll(test.names, "\n", ";\r\n")
+			data := []byte(in(test.page, "Class of 2026;\r\n;\r\nNAME;E-MAIL\r\n"+rows))
+			if _, err := Open(data, ""); !errors.Is(err, ErrEncoding) {
+				t.Fatalf("without a choice: %v", err)
+			}
+			choices := Encodings(data)
+			choice := choices[slices.IndexFunc(choices, func(e Encoding) bool { return e.Name == test.chosen })]
+			if got := strings.Join(choice.Sample, "\n"); got != test.names {
+				t.Errorf("the choice shows %q", got)
+			}
+			f, err := Open(data, test.chosen)
+			if err != nil {
+				t.Fatal(err)
+			}
+			roster, err := f.Read(f.Layout())
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -123,10 +143,21 @@ func TestCodePages(t *testing.T) {
 			if strings.Join(got, "\n") != test.names {
 				t.Errorf("got %v", got)
 			}
-			if len(roster.Notes) != 1 || !strings.Contains(roster.Notes[0].Text, test.want) || !strings.Contains(test.names, roster.Notes[0].Value) || roster.Notes[0].Line < 2 {
-				t.Errorf("got the notes %v", roster.Notes)
-			}
 		})
+	}
+}
+
+func TestAChoiceShowsTheNamesThatTellEncodingsApart(t *testing.T) {
+	data := in(charmap.Windows1254, strings.Repeat("Ümit Öztürk\n", 50)+"Ayşe Yılmaz\n")
+	if got := Encodings([]byte(data))[0]; !slices.Equal(got.Sample, []string{"Ümit Öztürk", "Ayþe Yýlmaz"}) {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestAnEncodingThatLacksAByteIsRefused(t *testing.T) {
+	_, err := Open([]byte("Name\nRen\xe9\n"), "Shift_JIS")
+	if err == nil || !strings.Contains(err.Error(), "line 2 is not valid Shift_JIS") {
+		t.Errorf("got %v", err)
 	}
 }
 
@@ -173,8 +204,8 @@ func TestNoRoster(t *testing.T) {
 		{"columns without names", "Lovelace;Ada\nTuring;Alan\n", "line 1, “Lovelace, Ada”: it is not clear"},
 		{"columns without one of names", "Who,Email\nAda,ada@example.org\n", "line 1, “Who, Email”: none of these"},
 		{"names beside something else", "Ada Lovelace, Monday\nAlan Turing, Friday\n", "it is not clear"},
-		{"GBK", "Name\n\xcd\xf5\xce\xb0\n\xc0\xee\xc4\xc8\n\xd5\xc5\xc3\xf4\n\xc1\xf5\xd1\xf3\n", "CSV UTF-8"},
-		{"two encodings", "Name\nJürgen Müller\nJ\xfcrgen\nZoë\n", "line 3, “J�rgen”: this is neither"},
+		{"UTF-16 without a mark", in16(list, false)[2:], "line 1: the file is not UTF-8 text; save it as UTF-8"},
+		{"damaged UTF-8 with a mark", "\ufeffName\nJürgen Müller\nJ\xfcrgen\n", "line 3: the file is not UTF-8 text"},
 		{"too many", "Name\n" + strings.Repeat("Ada\n", 5001), "line 5002: a roster can have at most 5000"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -239,7 +270,6 @@ func BenchmarkRead(b *testing.B) {
 	for name, line := range map[string]string{
 		"people":  "Jürgen Müller,jm%d@example.org," + strings.Repeat("x", 160) + "\n",
 		"quotes":  "Ann \"Annie\" Lee,al%d@example.org," + strings.Repeat("x", 160) + "\n",
-		"1252":    "J\xfcrgen M\xfcller,jm%d@example.org," + strings.Repeat("x", 160) + "\n",
 		"no list": "%d,\"",
 	} {
 		b.Run(name, func(b *testing.B) {
@@ -255,9 +285,9 @@ func BenchmarkRead(b *testing.B) {
 	}
 }
 
-// read takes the steps of the import page when staff confirm the guessed columns.
+// read takes the steps of the import page when staff choose the first encoding and confirm the guessed columns.
 func read(data []byte) (*Roster, error) {
-	f, err := Open(data)
+	f, err := Open(data, "Windows-1252")
 	if err != nil {
 		return nil, err
 	}

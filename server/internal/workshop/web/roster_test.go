@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"encoding/base64"
 	"net/url"
 	"strings"
 	"testing"
@@ -48,6 +49,27 @@ func TestCorrectingDetectedRosterColumns(t *testing.T) {
 	page = submitFrom(c, rosterPath, 200, rosterPath, hiddenFields(page)+"&column-0=First name&column-1=Last name")
 	ExpectText(t, page, ">Ada Example</th>")
 	ExpectNoText(t, page, "read as “Last, First”")
+}
+
+func TestARosterInACodePageWaitsForItsEncoding(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	file := base64.StdEncoding.EncodeToString([]byte("Nom;Pr\xe9nom\r\nY\xfdlmaz;Ay\xfee\r\n"))
+	for _, encoding := range []string{"", "unknown"} {
+		page := submitFrom(c, "/people", 422, rosterPath, "sure=1&encoding="+encoding+"&data="+url.QueryEscape(file))
+		ExpectText(t, page, "Choose the encoding in which", "Ayþe", "Ayşe")
+		ExpectNoText(t, page, `name="sure"`, "checked")
+	}
+	page := submitFrom(c, "/people", 200, rosterPath, "encoding=Windows-1252&data="+url.QueryEscape(file))
+	ExpectText(t, page, ">Ayþe Yýlmaz</th>")
+	page = submitFrom(c, rosterPath, 200, rosterPath, hiddenFields(page)+"&encoding=Windows-1254&column-1=&sure=1")
+	ExpectText(t, page, "Nothing was imported yet", ">Ayşe Yılmaz</th>")
+	if got := namesOf(c); got != "" {
+		t.Fatalf("imported %q before its preview", got)
+	}
+	submitFrom(c, rosterPath, 303, rosterPath, hiddenFields(page)+"&encoding=Windows-1254&sure=1")
+	if got := namesOf(c); got != "Ayşe Yılmaz/ayşe yılmaz" {
+		t.Errorf("imported %q", got)
+	}
 }
 
 func TestAnUnreadableRosterReturnsToItsField(t *testing.T) {

@@ -25,16 +25,26 @@ func ImportRoster(c *handler.Call) error {
 	} else if err != nil {
 		return workshop.InField(field, workshop.Invalid("choose a file or paste a list of names"))
 	}
-	file, err := sheet.Open(data)
-	if err != nil {
-		return workshop.InField(field, workshop.Invalid("%v", err))
-	}
-	layout, assigned := readLayout(c.Request().Form, file.Layout())
-	preview := handler.View{"Data": base64.StdEncoding.EncodeToString(data), "Layout": describeLayout(file, layout)}
+	encodings, encoding := sheet.Encodings(data), c.FormValue("encoding")
+	preview := handler.View{"Data": base64.StdEncoding.EncodeToString(data), "Encodings": encodings, "Encoding": encoding}
 	refuse := func(problem error) error {
 		preview["Problem"] = problem
 		return c.RenderInWorkshop(http.StatusUnprocessableEntity, "roster", preview)
 	}
+	file, err := sheet.Open(data, encoding)
+	if err != nil && len(encodings) > 0 {
+		return refuse(err)
+	} else if err != nil {
+		return workshop.InField(field, workshop.Invalid("%v", err))
+	}
+	// The form's columns were detected in the previewed encoding, in which the headings may have been unreadable.
+	form := c.Request().Form
+	recoded := form.Has("previewed-encoding") && form.Get("previewed-encoding") != encoding
+	layout, assigned := file.Layout(), false
+	if !recoded {
+		layout, assigned = readLayout(form, layout)
+	}
+	preview["Layout"] = describeLayout(file, layout)
 	if doubt := file.Doubt(); doubt != nil && !assigned {
 		return refuse(fmt.Errorf("%w. Choose what each column contains", doubt))
 	}
@@ -49,8 +59,8 @@ func ImportRoster(c *handler.Call) error {
 	if total := c.Workshop.Learners + len(plan.New); total > workshop.MaxLearners {
 		return refuse(fmt.Errorf("%w, and this import would make it %d", workshop.ErrFull, total))
 	}
-	// Columns that were changed after the preview get a preview of their own.
-	unseen := c.FormValue("previewed") != "" && c.FormValue("previewed") != fingerprint(layout)
+	// An encoding or columns that were changed after the preview get their own preview.
+	unseen := recoded || c.FormValue("previewed") != "" && c.FormValue("previewed") != fingerprint(layout)
 	moves, change, err := regrouping(c, roster, plan)
 	if err != nil {
 		return err
