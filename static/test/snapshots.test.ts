@@ -108,6 +108,10 @@ test("snapshots and recordings are told apart by their content, also inside gzip
   }
 });
 
+test("a recording in UTF-16 is not taken for a snapshot", async () => {
+  assert.equal(await isSnapshot(new Blob([Buffer.from('\ufeff{"format":1}', "utf16le")])), false);
+});
+
 test("the journal withholds a run with values from everything that stores or uploads, but not one without", async () => {
   const journal = new Journal();
   const stripped = keysOnlyRun("lab", { type: "import", t: 0, state: "verified", text: btoa("keys") });

@@ -3,6 +3,7 @@
 import { checkRecording, type Recording } from "../core/recording.ts";
 import { type ExamProgress, type ExerciseProgress, isObject, type LessonProgress, type Outcome, type Prediction, type Progress, VERSION } from "./progress.ts";
 import type { Answer } from "./review/schedule.ts";
+import { readText } from "./savedtext.ts";
 
 /** What a file of progress says it is. */
 const KIND = "quorum-lab-progress";
@@ -18,7 +19,7 @@ export function writeFile(progress: Progress, at: Date): string {
 export class FileError extends Error {
   override readonly name = "FileError";
   constructor(
-    readonly why: "size" | "json" | "other" | "newer" | "damaged",
+    readonly why: "size" | "encoding" | "json" | "other" | "newer" | "damaged",
     readonly detail = "",
   ) {
     super(`${why} ${detail}`.trim());
@@ -35,6 +36,17 @@ export interface TakenRun {
 export interface Taken {
   readonly progress: Progress;
   readonly damaged: readonly string[];
+}
+
+/** Reads a file that a learner has chosen, or rejects with a `FileError`. */
+export async function openFile(file: Blob): Promise<ReturnType<typeof readFile>> {
+  if (file.size > MAX_FILE_CHARS) {
+    throw new FileError("size");
+  }
+  const text = await readText(file).catch(() => {
+    throw new FileError("encoding");
+  });
+  return readFile(text);
 }
 
 /** readFile takes progress out of a file's text; throws FileError if there is none to take. */

@@ -2,7 +2,7 @@
 
 import { withCarried } from "../carried.ts";
 import { merge, type Progress } from "../progress.ts";
-import { FileError, readFile, type TakenRun, writeFile } from "../progressfile.ts";
+import { FileError, openFile, type TakenRun, writeFile } from "../progressfile.ts";
 import { eraseCheckpoints } from "../../download/database.ts";
 import { eraseReview } from "../review/stored.ts";
 import { eraseDrafts } from "../runs/drafts.ts";
@@ -29,7 +29,7 @@ export function bindTransfer(outline: Outline, changed: () => void): void {
   on("progress-import", () => {
     void pick().then(async (file) => {
       if (file !== null) {
-        load(outline, await file.text(), say);
+        await load(outline, file, say);
         changed();
       }
     });
@@ -80,9 +80,9 @@ function shelve({ place, recording }: TakenRun): void {
   keep(localStorage, place, entryOf(place, saved), writeRun({ saved, run: { id: 1, from: 0, recording }, branches: [], draft: "", over: true }));
 }
 
-function load(outline: Outline, text: string, say: (text: string, failed?: boolean) => void): void {
+async function load(outline: Outline, file: File, say: (text: string, failed?: boolean) => void): Promise<void> {
   try {
-    const { progress, damaged, runs } = readFile(text);
+    const { progress, damaged, runs } = await openFile(file);
     writeProgress(merge(readProgress(), withCarried(progress)));
     runs.forEach(shelve);
     const { lessons, exercises, questions } = standingOf(outline, progress);

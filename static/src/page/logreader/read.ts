@@ -1,6 +1,7 @@
 /** Reads files into a report. It works in short tasks, so the page stays responsive without a Worker. */
 
 import type { Report } from "../../core/logs/report.ts";
+import { decoderFor, isBinary } from "../savedtext.ts";
 
 /** The limit for all logs together. */
 export const MAX_MEGABYTES = 20;
@@ -8,7 +9,6 @@ const MAX_BYTES = MAX_MEGABYTES * 2 ** 20;
 const READ_BYTES = 2 ** 20;
 const SLICE_BYTES = 16 * 1024;
 const TASK_MILLIS = 25;
-/** A log that was open during a power failure can have zeros further on. */
 const HEAD_BYTES = 512;
 
 export interface Refusal {
@@ -18,8 +18,6 @@ export interface Refusal {
 
 /** The first bytes of gzip, zstd, xz, bzip2, zip and lz4, in hexadecimal. */
 const COMPRESSED = /^(?:1f8b|28b52ffd|fd377a585a00|425a683.3141|504b0304|04224d18)/;
-/** PowerShell writes redirected output as UTF-16. */
-const ENCODINGS: Readonly<Record<string, string>> = { fffe: "utf-16le", feff: "utf-16be" };
 
 /**
  * Returns the files that it did not read. One that would exceed the limit is refused whole, because a part of a log
@@ -32,7 +30,7 @@ export async function readLogs(
   onProgress: (share: number) => void,
 ): Promise<Refusal[]> {
   const refusals: Refusal[] = [];
-  const accepted: { file: File; encoding: string }[] = [];
+  const accepted: { file: File; decoder: TextDecoder }[] = [];
   let totalBytes = 0;
   for (const file of files) {
     const format = await formatOf(file);
@@ -41,13 +39,12 @@ export async function readLogs(
     } else if (totalBytes + file.size > MAX_BYTES) {
       refusals.push({ name: file.name, reason: "large" });
     } else {
-      accepted.push({ file, encoding: format.encoding });
+      accepted.push({ file, decoder: format.decoder });
       totalBytes += file.size;
     }
   }
   let doneBytes = 0;
-  for (const { file, encoding } of accepted) {
-    const decoder = new TextDecoder(encoding);
+  for (const { file, decoder } of accepted) {
     const log = report.open(file.name);
     let pausedAt = performance.now();
     for await (const slice of slicesOf(file)) {
@@ -88,7 +85,7 @@ function nextTask(): Promise<void> {
   });
 }
 
-async function formatOf(file: File): Promise<{ encoding: string } | Pick<Refusal, "reason">> {
+async function formatOf(file: File): Promise<{ decoder: TextDecoder } | Pick<Refusal, "reason">> {
   let head: Uint8Array;
   try {
     head = new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer());
@@ -99,10 +96,9 @@ async function formatOf(file: File): Promise<{ encoding: string } | Pick<Refusal
   if (COMPRESSED.test(magic)) {
     return { reason: "compressed" };
   }
-  const encoding = ENCODINGS[magic.slice(0, 4)];
-  // Text has no control characters below the bell.
-  if (encoding === undefined && head.some((byte) => byte < 7)) {
+  if (isBinary(head)) {
     return { reason: "binary" };
   }
-  return { encoding: encoding ?? "utf-8" };
+  // A log can quote a binary key, or be cut in the middle of a character. The messages that count are ASCII.
+  return { decoder: decoderFor(head, { fatal: false }) };
 }

@@ -6,6 +6,7 @@
 
 import type { Event } from "../../core/event.ts";
 import { MAX_BYTES, parseRecording, type Recording, writeRecording } from "../../core/recording.ts";
+import { decoderFor, EncodingError } from "../savedtext.ts";
 
 export const ARCHIVE_NAME = ".quorumlab.jsonl.gz";
 const GZIP = [0x1f, 0x8b];
@@ -89,14 +90,21 @@ function eventOf(line: string, before: readonly Event[]): Event {
 }
 
 async function* linesOf(file: Blob): AsyncGenerator<string> {
-  const reader = file.stream().pipeThrough(new DecompressionStream("gzip")).pipeThrough(new TextDecoderStream()).getReader();
+  const reader = file.stream().pipeThrough(new DecompressionStream("gzip")).getReader();
+  let decoder: TextDecoder | undefined;
   let rest = "";
   try {
     for (;;) {
       const { done, value } = await reader.read().catch(() => {
         throw new Error("the file is truncated or damaged");
       });
-      const lines = (rest + (value ?? "")).split("\n");
+      decoder ??= decoderFor(value ?? new Uint8Array(), { fatal: true });
+      try {
+        rest += decoder.decode(value, { stream: !done });
+      } catch {
+        throw new EncodingError();
+      }
+      const lines = rest.split("\n");
       rest = lines.pop() ?? "";
       yield* lines;
       if (rest.length > MAX_LINE_CHARS) {

@@ -1,6 +1,7 @@
 /** A run as a file: saved, chosen, or dropped onto the page. */
 
 import { MAX_BYTES, parseRecording, type Recording, writeRecording } from "../../core/recording.ts";
+import { isBinary, readText } from "../savedtext.ts";
 import { strings } from "../strings.ts";
 
 /** saveRecording gives the recording to the browser as a download. */
@@ -28,7 +29,7 @@ export async function readRecording(file: Blob): Promise<Recording> {
     throw new Error(strings.openedTooLong);
   }
   try {
-    return parseRecording(await file.text());
+    return parseRecording(await readText(file));
   } catch (error) {
     throw new Error(strings.openedUnknown(error instanceof Error ? error.message : String(error)));
   }
@@ -49,8 +50,7 @@ export async function isSnapshot(file: Blob): Promise<boolean> {
   if (head === undefined) {
     return !name.includes(".json");
   }
-  const tab = 9;
-  return head.subarray(0, 512).some((byte) => byte < tab) || /(^|\.)db$/.test(name);
+  return isBinary(head) || /(^|\.)db$/.test(name);
 }
 
 /** chooseFile asks for a file; nothing happens if none is chosen. Backups can have any name, so it offers every file. */

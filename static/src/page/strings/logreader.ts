@@ -38,7 +38,8 @@ export const text = inLocale({
       `The reader takes ${megabytes} MB at a time. Select the period with journalctl --since or kubectl logs --since, ` +
       "or the end of a file with tail.",
     compressed: () => "It is compressed. Unpack it, and open the log inside.",
-    binary: () => "It is not text. If it is a systemd journal, export it with journalctl --file.",
+    binary: () =>
+      "It is not UTF-8 text. Save it as UTF-8 or, if it is a systemd journal, export it with journalctl --file.",
     unreadable: () => "The browser could not open it. If it is a directory, open the files inside.",
   },
 });

@@ -29,6 +29,7 @@ export const text = inLocale({
   exported: "Saved. Load this file in another browser to merge your progress there.",
   importErrors: {
     size: "That file is too large to be a progress file.",
+    encoding: "That file isn’t UTF-8 text. If it is a progress file, save it as UTF-8.",
     json: "That isn’t a progress file: it isn’t JSON.",
     other: "That file is JSON, but it isn’t progress from Quorum Lab.",
     newer: (version: string) =>
