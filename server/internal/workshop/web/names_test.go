@@ -168,3 +168,11 @@ func parts(page string) (elements []string, text string) {
 	slices.Sort(elements)
 	return elements, text
 }
+
+func TestAReportHasNoControlCharacters(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	ana := c.NewClient().Join("Ana")
+	ana.Save(ana.Start(ExerciseA).Enter(`{"type":"line","session":1,"text":"echo \u001b[2J\u0007\u009b2J"}`))
+	report := c.Page("/grades/" + c.Grade().Rows[0].ID + "/" + ExerciseA + "/report")
+	ExpectText(t, report, ">echo \ufffd2J<")
+}

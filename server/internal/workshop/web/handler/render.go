@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/labstack/echo/v4"
 
@@ -55,6 +56,9 @@ func (c *Call) respond(p page) error {
 		return nil
 	}
 	if c.Request().Header.Get(RefreshHeader) == "" {
+		if c.Request().Method == http.MethodGet { // the response to a form must return its values unchanged
+			p.body = bytes.Map(replaceControl, p.body)
+		}
 		title := "<title>" + template.HTMLEscapeString(p.title) + " · "
 		frame := bytes.Replace(c.before, []byte("<title>"), []byte(title), 1)
 		after := c.after
@@ -64,6 +68,15 @@ func (c *Call) respond(p page) error {
 		p.body = slices.Concat(frame, []byte(slotBegins), p.body, []byte(slotEnds), after)
 	}
 	return c.Compressed(p.status, echo.MIMETextHTMLCharsetUTF8, p.body)
+}
+
+// replaceControl keeps a learner's commands and their output from putting control characters into a page. They are
+// invalid in HTML, and a terminal would obey them if the page were saved and printed there.
+func replaceControl(r rune) rune {
+	if unicode.IsControl(r) && r != '\n' && r != '\r' && r != '\t' {
+		return unicode.ReplacementChar
+	}
+	return r
 }
 
 // Compressed responds with a body, which it compresses if the client supports that.
