@@ -2,9 +2,12 @@ package cli
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"log/slog"
 	"net"
 	"net/http"
+	"os"
 	"time"
 
 	"quorumlab/server"
@@ -21,6 +24,19 @@ const (
 	idleTimeout    = 2 * time.Minute
 	maxHeaderBytes = 64 << 10
 )
+
+// Listen listens on the address that a flag has given.
+func Listen(flag, address string) (net.Listener, error) {
+	listener, err := net.Listen("tcp", address)
+	if _, malformed := errors.AsType[*net.AddrError](err); malformed {
+		return nil, fmt.Errorf("--%s: expected HOST:PORT, such as 127.0.0.1:8080, not %.100q", flag, address)
+	} else if failed, ok := errors.AsType[*os.SyscallError](err); ok {
+		return nil, fmt.Errorf("--%s: cannot listen on %s: %w", flag, address, failed.Err)
+	} else if err != nil {
+		return nil, fmt.Errorf("--%s: cannot resolve the host or the port of %.100q", flag, address)
+	}
+	return listener, nil
+}
 
 // Serve answers until the context ends, and then lets open requests finish. greet hears
 // the address.

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 	"log/slog"
 	"net"
 	"net/http"
@@ -29,10 +28,8 @@ func (m *MetricsEndpoint) Listen() (err error) {
 	if m.address == "" {
 		return nil
 	}
-	if m.listener, err = net.Listen("tcp", m.address); err != nil {
-		return fmt.Errorf("--metrics-addr: %w", err)
-	}
-	return nil
+	m.listener, err = Listen("metrics-addr", m.address)
+	return err
 }
 
 // Serve responds in the background until close. store may be nil.

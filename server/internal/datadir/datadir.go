@@ -6,6 +6,7 @@ package datadir
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -17,10 +18,7 @@ import (
 // would release the POSIX locks that SQLite holds on it.
 func Ensure(path string) error {
 	dir := filepath.Dir(path)
-	if err := makeDir(dir); err != nil {
-		return err
-	}
-	if err := CheckWritable(dir); err != nil {
+	if err := EnsureDir(dir); err != nil {
 		return err
 	}
 	file, err := create(path)
@@ -30,6 +28,22 @@ func Ensure(path string) error {
 		return err
 	}
 	return file.Close()
+}
+
+// EnsureDir creates a private directory if it is missing, and verifies that this process can write to it.
+func EnsureDir(dir string) error {
+	if err := makeDir(dir); err != nil {
+		return fmt.Errorf("cannot create the directory %s: %w", dir, Cause(err))
+	}
+	return CheckWritable(dir)
+}
+
+// Cause removes the operation and the path from the error of a file, for a message that names the file itself.
+func Cause(err error) error {
+	if failed, ok := errors.AsType[*fs.PathError](err); ok {
+		return failed.Err
+	}
+	return err
 }
 
 func makeDir(dir string) error {

@@ -17,3 +17,9 @@ func CheckWritable(path string) error {
 	}
 	return nil
 }
+
+// MakePrivate does nothing, because access control lists decide.
+func MakePrivate(string, string) error { return nil }
+
+// OthersCanWrite is false, because access control lists decide.
+func OthersCanWrite(string) bool { return false }

@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
+	"strings"
 	"syscall"
 )
 
@@ -43,4 +45,34 @@ func CheckWritable(path string) error {
 	}
 	return fmt.Errorf("cannot write to %s: %w (owner UID %d, mode %04o; this process runs as UID %d)",
 		path, err, info.Uid, info.Mode&0o777, os.Getuid())
+}
+
+// MakePrivate restricts to their owner the files in dir that start with prefix and that every user has access to. A
+// file that only its group can also read is left as its administrator has set it.
+func MakePrivate(dir, prefix string) error {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return fmt.Errorf("cannot read %s: %w", dir, Cause(err))
+	}
+	for _, entry := range entries {
+		if !strings.HasPrefix(entry.Name(), prefix) {
+			continue
+		}
+		path := filepath.Join(dir, entry.Name())
+		info, err := os.Lstat(path)
+		if err != nil || !info.Mode().IsRegular() || info.Mode()&0o007 == 0 {
+			continue
+		}
+		if err := os.Chmod(path, info.Mode()&0o700); err != nil {
+			return fmt.Errorf("every user has access to %s, and this process cannot change that (%w): run `chmod 600` on it",
+				path, Cause(err))
+		}
+	}
+	return nil
+}
+
+// OthersCanWrite reports whether every user can write to path.
+func OthersCanWrite(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode()&0o002 != 0
 }

@@ -2,7 +2,7 @@ package verifier
 
 import (
 	"context"
-	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -12,6 +12,7 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/checkpoint"
+	"quorumlab/server/internal/datadir"
 	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/judge"
@@ -33,10 +34,9 @@ func (o Options) CheckpointDir(data string, log *slog.Logger) *checkpoint.Dir {
 		}
 		path = filepath.Join(base, "quorumlab", "checkpoints")
 	}
-	if o.Checkpoints != "" && o.CheckpointMB > 0 { // report a mistyped flag now, instead of during a class
-		if err := checkWritable(path); err != nil {
-			log.Warn("--checkpoints is unusable, so every run is graded from its start", "error", err.Error())
-		}
+	if o.CheckpointMB > 0 && datadir.OthersCanWrite(path) {
+		log.Warn("checkpoints are disabled, because every user can write to their directory", "dir", path)
+		o.CheckpointMB = 0 // unlike no directory, this still erases what it holds
 	}
 	var warned atomic.Int64 // a full disk would otherwise log a line for each run
 	warn := func(err error) {
@@ -47,16 +47,19 @@ func (o Options) CheckpointDir(data string, log *slog.Logger) *checkpoint.Dir {
 	return &checkpoint.Dir{Path: path, MaxBytes: int64(o.CheckpointMB) << 20, Warn: warn}
 }
 
-// checkWritable creates a directory if necessary, and tries to create a file in it.
-func checkWritable(dir string) error {
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return err
+// checkCheckpoints refuses an unusable --checkpoints at the start, instead of during a class. It writes no file,
+// because staff need a running server to make room on a full disk.
+func (o Options) checkCheckpoints() error {
+	if o.Checkpoints == "" || o.CheckpointMB == 0 {
+		return nil
 	}
-	file, err := os.CreateTemp(dir, "write-test-*")
-	if err != nil {
-		return err
+	if err := datadir.EnsureDir(o.Checkpoints); err != nil {
+		return fmt.Errorf("--checkpoints: %w", err)
 	}
-	return errors.Join(file.Close(), os.Remove(file.Name()))
+	if datadir.OthersCanWrite(o.Checkpoints) {
+		return fmt.Errorf("--checkpoints: every user can write to %s, and so change grades: use a private directory", o.Checkpoints)
+	}
+	return nil
 }
 
 // checkpointed is an engine whose replays use one learner's checkpoints.

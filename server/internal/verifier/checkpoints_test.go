@@ -5,33 +5,34 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
 )
 
-func TestAnUnusableCheckpointDirectoryIsReportedAtTheStart(t *testing.T) {
-	file, usable := filepath.Join(t.TempDir(), "file"), filepath.Join(t.TempDir(), "new")
-	if err := os.WriteFile(file, nil, 0o600); err != nil {
+func TestCheckpointsNeedAPrivateDirectory(t *testing.T) {
+	if runtime.GOOS == "windows" {
+		t.Skip("Windows has no permission bits")
+	}
+	data := t.TempDir()
+	dir := filepath.Join(data, "checkpoints")
+	options := Options{Replays: 1, Engine: "wazero", Timeout: time.Minute, Checkpoints: dir, CheckpointMB: 1}
+	if err := options.Validate(); err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range []struct {
-		options Options
-		warns   bool
-	}{
-		{Options{Checkpoints: file, CheckpointMB: 1}, true},
-		{Options{Checkpoints: file}, false},
-		{Options{Checkpoints: usable, CheckpointMB: 1}, false},
-	} {
-		var log strings.Builder
-		c.options.CheckpointDir("", slog.New(slog.NewTextHandler(&log, nil)))
-		if warned := strings.Contains(log.String(), "--checkpoints is unusable"); warned != c.warns {
-			t.Errorf("%+v: the log is %q", c.options, &log)
-		}
+	if info, err := os.Stat(dir); err != nil || info.Mode().Perm() != 0o700 {
+		t.Fatalf("the new directory is %v, error %v", info, err)
 	}
-	if left, err := os.ReadDir(usable); err != nil || len(left) > 0 {
-		t.Errorf("the new directory contains %v, error %v", left, err)
+	if err := os.Chmod(dir, 0o777); err != nil {
+		t.Fatal(err)
+	}
+	if err := options.Validate(); err == nil || !strings.Contains(err.Error(), "every user can write") {
+		t.Errorf("got %v", err)
+	}
+	if (Options{CheckpointMB: 1}).CheckpointDir(data, slog.New(slog.DiscardHandler)).For("learner") != nil {
+		t.Error("grading uses a default directory that every user can write to")
 	}
 }
 

@@ -18,6 +18,12 @@ import (
 // nodeMemory is what a Node.js process needs in addition to its run, mostly for the compiled lab.
 const nodeMemory = 256 << 20
 
+// These limits are far above real use. They catch a size in bytes, and keep counts from overflowing.
+const (
+	maxReplays  = 4096
+	maxMemoryMB = 100_000_000
+)
+
 // Options are the flags that serve and grader share.
 type Options struct {
 	Replays, MemoryMB int
@@ -27,14 +33,22 @@ type Options struct {
 	CheckpointMB      uint32
 }
 
+// Validate checks the flags, and creates the directory of --checkpoints.
 func (o Options) Validate() error {
 	switch {
+	case o.Replays < 1 || o.Replays > maxReplays:
+		return fmt.Errorf("--replays: expected 1 to %d, not %d", maxReplays, o.Replays)
+	case o.MemoryMB > maxMemoryMB:
+		return fmt.Errorf("--memory is in MB, and can be at most %d", maxMemoryMB)
 	case o.MemoryMB != 0 && o.MemoryMB < verdictMemoryBytes>>20:
 		return fmt.Errorf("--memory: %d MB is not enough; grading one run can use %d MB", o.MemoryMB, verdictMemoryBytes>>20)
 	case o.Timeout < time.Second || o.Timeout > 24*time.Hour:
 		return errors.New("--grading-timeout: must be between 1s and 24h")
 	}
-	return CheckEngine(o.Engine)
+	if err := CheckEngine(o.Engine); err != nil {
+		return err
+	}
+	return o.checkCheckpoints()
 }
 
 // CheckEngine checks the value of --engine.

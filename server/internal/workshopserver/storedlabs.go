@@ -14,6 +14,7 @@ import (
 	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/gzip"
 
+	"quorumlab/server/internal/datadir"
 	"quorumlab/server/internal/workshop/store"
 	"quorumlab/server/labs"
 	"quorumlab/server/released"
@@ -84,7 +85,7 @@ func compressLab(load func() ([]byte, error)) ([]byte, error) {
 func AddLab(ctx context.Context, store *store.Store, path string) (string, error) {
 	wasm, err := readLab(path)
 	if err != nil {
-		return "", fmt.Errorf("cannot read %s: %w", path, err)
+		return "", fmt.Errorf("cannot read %s: %w", path, datadir.Cause(err))
 	}
 	used, err := store.Labs.UsedLabs(ctx)
 	if err != nil {
@@ -113,12 +114,14 @@ func readLab(path string) ([]byte, error) {
 		wasm = brotli.NewReader(file)
 	case ".gz":
 		if wasm, err = gzip.NewReader(file); err != nil {
-			return nil, err
+			return nil, errors.New("it is not a gzip file")
 		}
 	}
 	data, err := io.ReadAll(io.LimitReader(wasm, maxLabBytes+1))
 	if len(data) > maxLabBytes {
-		return nil, fmt.Errorf("%s: a lab can have at most %d MiB", path, maxLabBytes>>20)
+		return nil, fmt.Errorf("a lab can have at most %d MiB", maxLabBytes>>20)
+	} else if errors.Is(err, io.ErrUnexpectedEOF) {
+		return nil, errors.New("the file is truncated")
 	}
 	return data, err
 }

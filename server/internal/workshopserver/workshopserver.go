@@ -278,7 +278,7 @@ func (r *Server) maintain(ctx context.Context) {
 			r.log.Warn("another server has a different release, --content or --url; this is only expected during an update")
 		}
 		if r.RetentionDays > 0 {
-			gone, err := r.Store.Erasure.Expire(ctx, r.Store.Now().AddDate(0, 0, -min(r.RetentionDays, maxRetentionDays)))
+			gone, err := r.Store.Erasure.Expire(ctx, r.Store.Now().AddDate(0, 0, -r.RetentionDays))
 			if err != nil && ctx.Err() == nil {
 				r.log.Warn("old workshops stay", "error", err.Error())
 			} else if gone > 0 {
@@ -295,9 +295,6 @@ func (r *Server) maintain(ctx context.Context) {
 		}
 	}
 }
-
-// maxRetentionDays prevents a huge --retention from overflowing into a cutoff in the future.
-const maxRetentionDays = 1_000_000
 
 // TasksOf are the exercises as a workshop may have them.
 func TasksOf(all []*exercises.Exercise, exam *content.Exam) []handler.Task {

@@ -8,13 +8,17 @@ import (
 	"fmt"
 	"log/slog"
 	"os"
+	"path/filepath"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/datadir"
 	"quorumlab/server/internal/publicurl"
 	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/internal/workshopserver"
 )
 
@@ -28,20 +32,41 @@ func openStore(ctx context.Context, dir, database string) (*store.Store, error) 
 	} else if dir == "" {
 		return nil, errNoData
 	}
-	if _, err := os.Stat(dir); err != nil {
+	if err := checkDataDir(dir); err != nil {
 		return nil, fmt.Errorf("--data: %w", err)
 	}
 	return store.OpenShared(ctx, dir)
 }
+
+// checkDataDir accepts a directory with a database, or a new volume that is prepared before the server's first start.
+// In any other, such as the parent of the right one, a command would succeed on a new database that no server reads.
+func checkDataDir(dir string) error {
+	entries, err := os.ReadDir(dir)
+	if err != nil {
+		return fmt.Errorf("cannot read %s: %w", dir, datadir.Cause(err))
+	}
+	hasFiles := slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != "lost+found" })
+	if hasFiles && !sqldb.Exists(filepath.Join(dir, sqldb.SqliteName)) {
+		return fmt.Errorf("%s has other files, but no %s: use the same directory as for `serve --data`", dir, sqldb.SqliteName)
+	}
+	return nil
+}
+
+// showHelp makes a group of commands runnable. Otherwise, cobra exits with status 0 after a mistyped subcommand.
+func showHelp(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 
 // storeCommand is the body of a command that needs the database.
 type storeCommand = func(cmd *cobra.Command, store *store.Store, args []string) error
 
 func Command() *cobra.Command {
 	cmd := &cobra.Command{Use: "class", Short: "Manage the workshop database", Example: "  quorumlab class link --data ~/class\n  quorumlab class backup --data ~/class monday.sqlite"}
+	cmd.Args, cmd.RunE = cli.NoArgs, showHelp
 	var folder, base string
 	database := cli.DatabaseFlag(cmd.PersistentFlags())
-	cmd.PersistentPreRunE = func(*cobra.Command, []string) error { return cli.CheckLocation(folder, database()) }
+	cmd.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
+		empty := cli.RefuseEmpty(cmd.Flags(), "data", "database", "url", "from", "to")
+		return cmp.Or(empty, cli.CheckLocation(folder, database()))
+	}
 	with := func(run storeCommand) func(*cobra.Command, []string) error {
 		return func(cmd *cobra.Command, args []string) (err error) {
 			store, err := openStore(cmd.Context(), folder, database())

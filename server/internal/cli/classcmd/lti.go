@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 
@@ -34,6 +35,8 @@ func (l ltiCommands) command() *cobra.Command {
 server. You can run it while the server is running. See docs/host/lms-setup.md in the
 repository.`,
 		Example: "  quorumlab class lti link --data ~/class\n  quorumlab class lti list --data ~/class",
+		Args:    cli.NoArgs,
+		RunE:    showHelp,
 	}
 	cmd.AddCommand(l.link(), l.config(), l.add(), l.set(), l.list(), l.remove(), l.rotateKey())
 	return cmd
@@ -110,6 +113,17 @@ func platformFlags(cmd *cobra.Command) func(*lti.Platform) {
 	flags.String("key-set-url", "", "`URL` of the public keys of the LMS")
 	flags.String("audience", "", "`AUDIENCE` of access token requests (default: --token-url)")
 	allowed := flags.StringSlice("deployment", nil, "accept launches from the deployment with this `ID`")
+	cmd.PreRunE = func(*cobra.Command, []string) error {
+		// Without a deployment, a registration would accept that of the first launch.
+		isBlank := func(id string) bool { return strings.TrimSpace(id) == "" }
+		if flags.Changed("deployment") && (len(*allowed) == 0 || slices.ContainsFunc(*allowed, isBlank)) {
+			return errors.New("--deployment is empty: give it a value, or omit it")
+		}
+		if utf8.RuneCountInString(flags.Lookup("name").Value.String()) > workshop.MaxName {
+			return fmt.Errorf("--name can have at most %d characters", workshop.MaxName)
+		}
+		return nil
+	}
 	return func(p *lti.Platform) {
 		for name, field := range map[string]*string{
 			"name": &p.Name, "client-id": &p.ClientID, "auth-url": &p.AuthURL, "token-url": &p.TokenURL,
@@ -121,7 +135,7 @@ func platformFlags(cmd *cobra.Command) func(*lti.Platform) {
 		}
 		p.Name = cmp.Or(workshop.FitName(p.Name, workshop.MaxName), p.Host())
 		for _, id := range *allowed {
-			if id = strings.TrimSpace(id); id != "" && !slices.Contains(p.Deployments, id) {
+			if id = strings.TrimSpace(id); !slices.Contains(p.Deployments, id) {
 				p.Deployments = append(p.Deployments, id)
 			}
 		}

@@ -30,6 +30,13 @@ If you omit --from or --to, move uses $` + cli.DatabaseVariable + ` in its place
   quorumlab class move --from postgres://quorumlab@db.example.org/quorumlab --to ~/class-2`,
 		Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
+			unused := []string{"data"}
+			if from != "" && to != "" {
+				unused = append(unused, "database")
+			}
+			if err := cli.RefuseUnused(cmd.Flags(), "has no effect here: move uses --from and --to", unused...); err != nil {
+				return err
+			}
 			from, to := cmp.Or(from, database()), cmp.Or(to, database())
 			if from == "" || to == "" || cli.IsDatabaseURL(from) == cli.IsDatabaseURL(to) {
 				return errors.New("one of --from and --to must be a data directory, and the other a postgres:// URL")

@@ -2,6 +2,7 @@
 package servecmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,12 @@ import (
 	"quorumlab/server/labs"
 	"quorumlab/server/site"
 )
+
+// maxRetentionDays keeps a huge --retention from overflowing into a cutoff in the future.
+const maxRetentionDays = 36500
+
+// workshopFlags have no effect on a server without workshops.
+var workshopFlags = []string{"retention", "learner-quota", "workshop-quota", "grading-timeout", "checkpoints", "checkpoint-size"}
 
 func Command(source *labsource.Source) *cobra.Command {
 	var address, dir, data, siteURL string
@@ -54,7 +61,8 @@ errors in it. Use it while you write; it cannot be combined with workshops.
 With --data, the server hosts workshops and stores them in one database file in
 that directory. Learners join with a code, and the server replays each submission
 to grade it. On the first start, the server logs a link for setting the instructor
-password. Without --data or --database, it stores no user data.
+password. Without --data or --database, it stores no user data, and refuses the
+flags for workshops, such as --retention.
 
 With --database, the server stores workshops in PostgreSQL instead. Any number of
 servers can share the database behind a load balancer, without sticky sessions.
@@ -90,19 +98,35 @@ server can tell clients apart.`,
   curl -d @run.json -H 'Content-Type: application/json' http://127.0.0.1:8080/api/v1/verdicts`,
 		Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := cli.CheckLocation(data, database()); err != nil {
+			empty := cli.RefuseEmpty(cmd.Flags(), "addr", "url", "data", "database", "checkpoints", "metrics-addr", "oidc-issuer")
+			if err := cmp.Or(empty, cli.CheckLocation(data, database())); err != nil {
 				return err
 			}
 			hasWorkshops := data != "" || database() != ""
 			ctx, abort := context.WithCancel(cmd.Context())
 			defer abort()
 			cmd.SetContext(ctx)
-			failed := make(chan error, 1) // from a database that was down at startup
-			if days < 0 || days > 0 && !hasWorkshops {
-				return fmt.Errorf("--retention %d: must be a positive number of days, and requires --data or --database", days)
+			failed := make(chan error, 2) // from a database that was down at startup, and from --lab
+			fail := func(err error) {
+				if ctx.Err() == nil {
+					failed <- err
+					abort()
+				}
+			}
+			if !hasWorkshops {
+				if err := cli.RefuseUnused(cmd.Flags(), "requires --data or --database", workshopFlags...); err != nil {
+					return err
+				}
+			}
+			// 0 could mean "immediately" as well as "never".
+			if cmd.Flags().Changed("retention") && (days < 1 || days > maxRetentionDays) {
+				return fmt.Errorf("--retention: expected 1 to %d days; omit it to keep workshops forever", maxRetentionDays)
 			}
 			if learnerQuota == 0 || workshopQuota == 0 {
 				return errors.New("--learner-quota and --workshop-quota must be at least 1 MB")
+			}
+			if cmd.Flags().Changed("learner-quota") && learnerQuota > workshopQuota {
+				return fmt.Errorf("--learner-quota cannot exceed --workshop-quota, which is %d MB", workshopQuota)
 			}
 			provider, err := signIn.provider(hasWorkshops)
 			if err != nil {
@@ -141,18 +165,15 @@ server can tell clients apart.`,
 			runtime.GOMAXPROCS(2 * runtime.GOMAXPROCS(0))
 			source.Warn = func(err error) { log.Warn("compiled lab", "error", err.Error()) }
 			// Listen first: a server that cannot start must not migrate the database.
-			listener, err := net.Listen("tcp", address)
+			listener, err := cli.Listen("addr", address)
 			if err != nil {
-				return fmt.Errorf("--addr: %w", err)
+				return err
 			}
 			defer listener.Close()
 			if err := monitoring.Listen(); err != nil {
 				return err
 			}
 			defer monitoring.Close()
-			if !hasWorkshops && cmd.Flags().Changed("data") {
-				log.Warn("workshops are disabled because --data is empty")
-			}
 			var workshops *workshopserver.Server
 			var store *store.Store
 			var stored labs.Source
@@ -163,18 +184,20 @@ server can tell clients apart.`,
 				defer func() { workshops.Close() }()
 				workshops.NoGrading, workshops.SignIn = noGrading, provider
 				workshops.Listens, workshops.Public, workshops.RetentionDays = address, public, days
-				workshops.Abort = func(err error) {
-					if ctx.Err() == nil {
-						failed <- err
-						abort()
-					}
-				}
+				workshops.Abort = fail
 				workshops.Store.SetQuotas(int64(learnerQuota)<<20, int64(workshopQuota)<<20)
 				store = workshops.Store
 				stored = verifier.StoredLabs(cmd.Context(), store)
 			}
 			monitoring.Serve(store, log)
 			compiled := verifier.Start(cmd.Context(), source, stored, known, grading, log)
+			if source.File != "" {
+				go func() {
+					if err := compiled.Wait(ctx); err != nil {
+						fail(fmt.Errorf("--lab: %w", err))
+					}
+				}()
+			}
 			config := server.Config{Static: files, Judge: compiled.Judge, Ready: compiled.Ready, Log: log, URL: public}
 			for _, proxy := range proxies {
 				config.Proxies = append(config.Proxies, &proxy)
@@ -221,5 +244,6 @@ server can tell clients apart.`,
 	signIn.register(cmd.Flags())
 	cmd.Flags().BoolVar(&noGrading, "no-grading", false, `with --database, leave submissions to "quorumlab grader"`)
 	cmd.Flags().IPNetSliceVar(&proxies, "proxy", nil, "trust X-Forwarded-For from this `NETWORK`, such as 127.0.0.1/32")
+	cli.Expect(cmd.Flags().Lookup("proxy"), "a network such as 127.0.0.1/32 or 192.0.2.0/24")
 	return cmd
 }

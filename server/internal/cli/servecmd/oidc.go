@@ -3,6 +3,7 @@ package servecmd
 import (
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -11,6 +12,8 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"quorumlab/internal/savedtext"
+	"quorumlab/server/internal/datadir"
 	"quorumlab/server/internal/remote"
 	"quorumlab/server/internal/sso"
 )
@@ -19,6 +22,7 @@ const (
 	oidcSecretVariable = "QUORUMLAB_OIDC_CLIENT_SECRET"
 	// oidcCredential is the name under which quorumlab.service passes /etc/quorumlab/oidc-secret.
 	oidcCredential = "oidc-secret"
+	maxSecretBytes = 64 << 10
 )
 
 // oidcOptions has no flag for the secret itself, which other users could read in the process list.
@@ -77,25 +81,44 @@ func (o *oidcOptions) secret() (string, error) {
 	credentials := os.Getenv("CREDENTIALS_DIRECTORY")
 	switch {
 	case o.secretFile != "":
-		text, err := os.ReadFile(o.secretFile)
+		text, err := readSecret(o.secretFile)
 		if errors.Is(err, fs.ErrPermission) && credentials != "" {
 			err = fmt.Errorf("%w; under systemd, remove this flag and put the secret in /etc/quorumlab/oidc-secret", err)
 		}
 		if err != nil {
 			return "", fmt.Errorf("--oidc-client-secret-file: %w", err)
 		}
-		secret = string(text)
+		secret = text
 	case secret == "" && credentials != "":
-		text, err := os.ReadFile(filepath.Join(credentials, oidcCredential))
+		text, err := readSecret(filepath.Join(credentials, oidcCredential))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return "", fmt.Errorf("the client secret of --oidc-issuer: %w", err)
 		}
-		secret = string(text)
+		secret = text
 	}
-	secret = strings.TrimSpace(strings.TrimPrefix(secret, "\ufeff"))
-	if secret == "" || strings.ContainsAny(secret, "\n\x00") {
+	secret = strings.TrimSpace(secret)
+	if secret == "" || strings.Contains(secret, "\n") {
 		return "", errors.New("--oidc-issuer requires the client secret, as one line of UTF-8 in " +
 			"--oidc-client-secret-file, in $" + oidcSecretVariable + " or, under systemd, in /etc/quorumlab/oidc-secret")
 	}
 	return secret, nil
+}
+
+func readSecret(path string) (string, error) {
+	var data []byte
+	file, err := os.Open(path)
+	if err == nil {
+		defer file.Close()
+		data, err = io.ReadAll(io.LimitReader(file, maxSecretBytes+1))
+	}
+	if err != nil {
+		return "", fmt.Errorf("cannot read %s: %w", path, datadir.Cause(err))
+	} else if len(data) > maxSecretBytes {
+		return "", fmt.Errorf("%s is larger than %d KiB", path, maxSecretBytes>>10)
+	}
+	text, err := savedtext.Text(data)
+	if err != nil {
+		return "", fmt.Errorf("%s: %w", path, err)
+	}
+	return string(text), nil
 }

@@ -24,6 +24,8 @@ func TestOIDCFlags(t *testing.T) {
 		oidcSecretVariable:           {issuer: issuer, clientID: "id"},
 		"as one line":                {issuer: issuer, clientID: "id", secretFile: file("two", "a\nb\n")},
 		"--oidc-client-secret-file:": {issuer: issuer, clientID: "id", secretFile: filepath.Join(dir, "none")},
+		"save it as UTF-8":           {issuer: issuer, clientID: "id", secretFile: file("latin", "cl\xe9")},
+		"larger than 64 KiB":         {issuer: issuer, clientID: "id", secretFile: file("large", strings.Repeat("x", 1<<17))},
 		"--oidc-instructor":          {issuer: issuer, clientID: "id", instructors: []string{"example.edu"}},
 	} {
 		if _, err := options.provider(true); err == nil || !strings.Contains(err.Error(), want) {
@@ -45,7 +47,11 @@ func TestOIDCFlags(t *testing.T) {
 		t.Errorf("quorumlab.service lacks %q: %v", want, err)
 	}
 	t.Setenv(oidcSecretVariable, "from the environment")
-	for want, path := range map[string]string{"from the environment": "", "from a file": file("one", "\ufefffrom a file\r\n")} {
+	for want, path := range map[string]string{
+		"from the environment": "",
+		"from a file":          file("one", "\ufefffrom a file\r\n"),
+		"16":                   file("wide", "\xff\xfe1\x006\x00"),
+	} {
 		options := oidcOptions{issuer: issuer, clientID: "id", secretFile: path}
 		if p, err := options.provider(true); err != nil || p.ClientSecret != want {
 			t.Errorf("want the secret %q, got %v", want, err)

@@ -39,6 +39,9 @@ func Backup(ctx context.Context, dir, path string) error {
 // database, which may be damaged, is renamed to before. The backup is not migrated, so the
 // release that wrote it can still open it.
 func Restore(ctx context.Context, folder, backup string) (before string, err error) {
+	if _, err := os.Stat(backup); err != nil { // before a mistyped command creates the directory
+		return "", fmt.Errorf("cannot restore %s: %w", backup, datadir.Cause(err))
+	}
 	release, err := sqldb.LockDirectory(ctx, folder)
 	if err != nil {
 		return "", err

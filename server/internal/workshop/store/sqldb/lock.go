@@ -19,13 +19,18 @@ const LockFile = "in-use.sqlite"
 // ErrInUse reports that another process holds the lock on the data directory.
 var ErrInUse = errors.New("a server is using this directory: stop it first")
 
-// LockDirectory reserves a data directory until release is called or the process exits.
+// LockDirectory reserves a data directory until release is called or the process exits. It also makes the
+// database and its copies private.
 func LockDirectory(ctx context.Context, folder string) (release func(), err error) {
 	path, err := filepath.Abs(filepath.Join(folder, LockFile))
 	if err != nil {
 		return nil, err
 	}
 	if err := datadir.Ensure(path); err != nil {
+		return nil, fmt.Errorf("--data: %w", err)
+	}
+	// SQLite gives its log the database's mode, and an early release or a copy may have left that readable by all.
+	if err := datadir.MakePrivate(folder, SqliteName); err != nil {
 		return nil, fmt.Errorf("--data: %w", err)
 	}
 	// Without a journal on disk, the lock needs no free space. Only its holder may release the reserve.
