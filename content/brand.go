@@ -38,9 +38,6 @@ func ReadBrand(folders ...Folder) (Brand, error) {
 	for _, folder := range slices.Backward(folders) {
 		file := coursefs.YAML(folder.FS, BrandFile)
 		text, err := fs.ReadFile(folder.FS, file)
-		if err == nil && file != BrandFile && courseyaml.IsUnrelated(text, false, "name", "logo", "lessons") {
-			continue
-		}
 		if err == nil {
 			return folder.readBrand(path.Join(folder.Name, file), text, folders)
 		}

@@ -163,7 +163,7 @@ func brokenLinks(l *Lesson, lessons []*Lesson, pages []string) Problems {
 	var problems Problems
 	for _, link := range l.Links {
 		if why := broken(link.URL, l, lessons, pages); why != "" {
-			text := cmp.Or(l.ImageProblem(link), fmt.Sprintf("link to %s: %s", link.URL, why))
+			text := cmp.Or(l.ImageProblem(link), fmt.Sprintf("link to %.200s: %s", link.URL, why))
 			problems = append(problems, Problem{l.File, link.Line, text})
 		}
 	}

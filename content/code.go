@@ -12,6 +12,8 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/renderer"
 	"github.com/yuin/goldmark/util"
+
+	"quorumlab/internal/readable"
 )
 
 // Block is one fenced block of a text.
@@ -154,8 +156,9 @@ func (cr codeRenderer) checkBlock(block Block, words []string) {
 			strings.Join(words, " "))
 	}
 	if block.Lang != "" && lexers.Get(block.Lang) == nil {
-		cr.problem(fence, "```%s: unknown language; use sh, yaml, json or text", block.Lang)
+		cr.problem(fence, "```%s: unknown language; use sh, yaml, json or text", readable.Text(block.Lang))
 	}
+	cr.checkFence(block)
 	if block.Run && strings.TrimSpace(block.Text) == "" {
 		cr.problem(fence, "an empty block cannot be run")
 	}

@@ -13,7 +13,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strings"
 )
 
 //go:embed */lesson.md reference/*.md procedures/*.md steps/*.md exam.md tracks.yaml
@@ -35,15 +34,15 @@ type Lesson struct {
 // Meta is what a lesson says of itself in its front matter.
 type Meta struct {
 	Title    string `yaml:"title"`
-	Part     string `yaml:"part"`                    // of the course, one of Parts, or an instructor's own; lessons of a part stand together
-	Order    int    `yaml:"order" fraction:"drop"`   // place in the course, from 1; no two lessons share one, but see Sort
-	Minutes  int    `yaml:"minutes" fraction:"drop"` // what an average learner needs; [EstimateMinutes] if absent
-	Exercise string `yaml:"exercise"`                // id of the exercise that belongs to it; may be absent
-	Members  int    `yaml:"members"`                 // size of the world its blocks run in, 1 to 9 (3)
-	TLS      bool   `yaml:"tls"`                     // members of its world speak TLS, with the certificates in certs/
-	Topology string `yaml:"topology"`                // its world is one of Topologies, which says how many members there are
-	Workers  int    `yaml:"workers"`                 // of the topology; 0 is its default
-	Summary  string `yaml:"summary"`                 // one sentence for the course map
+	Part     string `yaml:"part"`     // of the course, one of Parts, or an instructor's own; lessons of a part stand together
+	Order    int    `yaml:"order"`    // place in the course, from 1; no two lessons share one, but see Sort
+	Minutes  int    `yaml:"minutes"`  // what an average learner needs; [EstimateMinutes] if absent
+	Exercise string `yaml:"exercise"` // id of the exercise that belongs to it; may be absent
+	Members  int    `yaml:"members"`  // size of the world its blocks run in, 1 to 9 (3)
+	TLS      bool   `yaml:"tls"`      // members of its world speak TLS, with the certificates in certs/
+	Topology string `yaml:"topology"` // its world is one of Topologies, which says how many members there are
+	Workers  int    `yaml:"workers"`  // of the topology; 0 is its default
+	Summary  string `yaml:"summary"`  // one sentence for the course map
 
 	// HiddenControls names the controls that the field `controls` omits, separated by spaces.
 	HiddenControls string `yaml:"-"`
@@ -83,6 +82,9 @@ func Course(folders ...Folder) ([]*Lesson, error) {
 				return nil, err
 			}
 		}
+		if err := folder.checkFiles(); err != nil {
+			return nil, err
+		}
 		some, mistakes, err := folder.read(words)
 		if err != nil {
 			return nil, err
@@ -90,7 +92,7 @@ func Course(folders ...Folder) ([]*Lesson, error) {
 		problems = append(problems, mistakes...)
 		all = Replace(all, some)
 	}
-	problems = append(problems, sameOrder(all)...)
+	problems = slices.Concat(problems, sameOrder(all), similarParts(all))
 	if len(problems) > 0 {
 		return nil, problems
 	}
@@ -151,19 +153,6 @@ func readLesson(dir fs.FS, id, file string, text []byte, own bool, words terms) 
 		problems = append(problems, lesson.checkPart()...)
 	}
 	return lesson, problems
-}
-
-// checkPart holds a lesson of the course to its parts; an own one may name
-// another, but must name one.
-func (l *Lesson) checkPart() Problems {
-	expected := strings.Join(Parts, ", ")
-	switch {
-	case l.Own && l.Part == "":
-		return Problems{{l.File, 1, "part: expected one of " + expected + ", or a custom name"}}
-	case !l.Own && l.Part != "" && !slices.Contains(Parts, l.Part):
-		return Problems{{l.File, 1, fmt.Sprintf("part: expected one of %s, not %q", expected, l.Part)}}
-	}
-	return nil
 }
 
 // Blocks gives the shell blocks of a lesson that a learner can run, in order.

@@ -25,9 +25,9 @@ type Exam struct {
 type ExamMeta struct {
 	Title   string   `yaml:"title"`
 	Summary string   `yaml:"summary"`
-	Minutes int      `yaml:"minutes" fraction:"drop"` // of real time, for all tasks
-	Pass    int      `yaml:"pass" fraction:"drop"`    // percent of all points, 1 to 100
-	Tasks   []string `yaml:"tasks"`                   // ids of exercises, in their order
+	Minutes int      `yaml:"minutes"` // of real time, for all tasks
+	Pass    int      `yaml:"pass"`    // percent of all points, 1 to 100
+	Tasks   []string `yaml:"tasks"`   // ids of exercises, in their order
 }
 
 // ReadExam reads the exam.md of the last of several folders that has one; nil

@@ -82,12 +82,15 @@ func (r *rendering) meta(data *frontmatter.Data) Meta {
 		return meta
 	}
 	if meta.Topology != "" {
-		meta.Members = Topologies[meta.Topology]
+		members := Topologies[meta.Topology]
+		if sized && members > 0 && members != meta.Members {
+			r.problem(1, "members: remove this field, because the topology %s has %d", meta.Topology, members)
+		}
+		meta.Members = members
 	}
 	if !fields.Sites.IsZero() || !fields.RTT.IsZero() {
 		r.placeSites(&meta, sized, fields.Sites, fields.RTT)
 	}
-	r.noteFrontMatter(text, meta.Part)
 	r.page.formerAnchors = fields.Anchors
 	meta.HiddenControls = strings.Join(r.hiddenControls(fields.Controls), " ")
 	r.readAssumes(fields.Assumes)

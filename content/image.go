@@ -33,10 +33,15 @@ func publish(f *imagefile.File) Image {
 // narrowestColumn is the width of the text on a phone, in CSS pixels.
 const narrowestColumn = 320
 
-var remoteURL = regexp.MustCompile(`(?i)^https?:`)
+// A page can show two kinds of image that are not the author's files. The Content-Security-Policy blocks all others.
+var (
+	embeddedImage = regexp.MustCompile(`^data:image/(png|gif|jpeg|webp|svg\+xml);`)
+	imageOfSite   = regexp.MustCompile(`^/[^/:][^:]*\.(png|jpeg|gif|svg)$`)
+)
 
-// image publishes a file from the lesson's directory. Any other URL is treated as a link, because released versions
-// accept data: URLs, remote URLs and files of the site.
+const misplacedImage = "image %.80s: an image must be a file in the directory of the lesson.md that shows it"
+
+// image publishes a file from the lesson's directory.
 func (r *rendering) image(n *ast.Image) {
 	line, source := r.lineAt(n.Pos()), string(n.Destination)
 	name := string(util.UnescapePunctuations(n.Destination))
@@ -49,17 +54,23 @@ func (r *rendering) image(n *ast.Image) {
 		r.problem(line, "an image needs alt text: ![description](URL)")
 		return
 	}
-	if !local {
-		if source == "" {
-			r.problem(line, "an image has no file name")
-		}
+	switch {
+	case local:
+		r.publishImage(n, line, name)
+	case source == "":
+		r.problem(line, "an image has no file name")
+	case imageOfSite.MatchString(source):
 		r.page.Links = append(r.page.Links, Link{source, line})
 		r.page.linkedImages = append(r.page.linkedImages, Link{source, line})
-		return
+	case !embeddedImage.MatchString(source):
+		r.problem(line, misplacedImage, source)
 	}
+}
+
+func (r *rendering) publishImage(n *ast.Image, line int, name string) {
 	file, err := imagefile.Read(r.dir, name)
 	if err != nil {
-		r.problem(line, "image %s: %v", source, err)
+		r.problem(line, "image %.80s: %v", n.Destination, err)
 		return
 	}
 	image := publish(file)
@@ -91,20 +102,21 @@ func (p *Page) ImageProblem(broken Link) string {
 	if !slices.Contains(p.linkedImages, broken) {
 		return ""
 	}
-	return fmt.Sprintf("image %.80s: an image must be a file in the directory of the lesson.md that shows it", broken.URL)
+	return fmt.Sprintf(misplacedImage, broken.URL)
 }
 
 // unparsedImage matches text that was meant as an image, such as one whose file name has spaces.
 var unparsedImage = regexp.MustCompile(`(^|[^\\])!\[(\[|[^\]]*\]\()`)
 
-// noteUnparsedImage looks at the text of a paragraph, without its code spans.
-func (r *rendering) noteUnparsedImage(paragraph ast.Node) {
+// checkUnparsedImage looks at the text of a paragraph, without its code spans.
+func (r *rendering) checkUnparsedImage(paragraph ast.Node) {
 	var plain []byte
 	for child := paragraph.FirstChild(); child != nil; child = child.NextSibling() {
 		if text, ok := child.(*ast.Text); ok {
 			plain = append(plain, text.Value(r.source)...)
 			if bytes.Contains(plain, []byte("![")) && unparsedImage.Match(plain) { // the pattern alone is slow
-				r.page.unparsedImages = append(r.page.unparsedImages, r.lineOf(text))
+				r.problem(r.lineOf(text), "this image would be shown as text: write ![description](FILE), "+
+					"or ![description](<FILE>) if the name has spaces")
 				return
 			}
 		}
@@ -124,21 +136,4 @@ func linkToFullSize(n *ast.Image) {
 	link.SetAttributeString("target", "_blank")
 	n.Parent().ReplaceChild(n.Parent(), n, link)
 	link.AppendChild(link, n)
-}
-
-// ImageWarnings lists the images that the page does not show: those that are not valid Markdown, and those on other
-// sites, which the Content-Security-Policy blocks. They are not errors, because released versions accept them.
-func (p *Page) ImageWarnings(file string) Problems {
-	var problems Problems
-	for _, line := range p.unparsedImages {
-		problems = append(problems, Problem{file, line,
-			"this image is shown as text: write ![description](FILE), or ![description](<FILE>) if the name has spaces"})
-	}
-	for _, link := range p.linkedImages {
-		if remoteURL.MatchString(link.URL) {
-			problems = append(problems, Problem{file, link.Line,
-				"image " + link.URL + ": remote images are blocked; copy the file into the lesson's directory"})
-		}
-	}
-	return problems
 }

@@ -123,19 +123,25 @@ func TestBrand(t *testing.T) {
 	}
 }
 
-func TestAnImageThatStaysTextIsAWarning(t *testing.T) {
-	for markdown, warns := range map[string]bool{
-		"![x](more/my pic.JPG)": true, "![[a.png]]": true, "\n- ![x](my pic.png)": true,
-		"![x](a.png)": false, "`![x](my pic.png)`": false, `\![x](my pic.png)`: false, "Wow![1]": false,
+func TestAnImageThatAPageCannotShowIsRefused(t *testing.T) {
+	const asText, misplaced = "lesson.md:10: this image would be shown as text", "an image must be a file in the directory"
+	for markdown, want := range map[string]string{
+		"![x](more/my pic.JPG)":            asText,
+		"![[a.png]]":                       asText,
+		"![x](https://example.org/a.png)":  misplaced,
+		"![x](//example.org/a.png)":        misplaced,
+		"![x](file:///a.png)":              misplaced,
+		"![x](data:text/plain;base64,YQ)":  misplaced,
+		"![x](/lab/)":                      misplaced,
+		"![x](a.png)":                      "",
+		"![x](/icon-192.png)":              "",
+		"![x](data:image/gif;base64,R0lG)": "",
+		"`![x](my pic.png)`":               "",
+		`\![x](my pic.png)`:                "",
+		"Wow![1]":                          "",
 	} {
-		lessons, err := Course(imageCourse(t, markdown))
-		if err != nil {
-			t.Fatal(err)
-		}
-		got := lessons[0].ImageWarnings("lesson.md")
-		if len(got) == 1 != warns || warns && got[0].Line != 10+strings.Count(markdown, "\n") {
-			t.Errorf("%s: got %v", markdown, got)
-		}
+		_, err := Course(imageCourse(t, markdown))
+		wantProblem(t, markdown, err, want)
 	}
 }
 

@@ -3,7 +3,8 @@ package content
 import (
 	"errors"
 	"fmt"
-	"strings"
+
+	"quorumlab/internal/readable"
 )
 
 // Problem is one mistake in a text: where it is and what was expected.
@@ -18,13 +19,7 @@ func (p Problem) Error() string { return fmt.Sprintf("%s:%d: %s", p.File, p.Line
 // Problems are all the mistakes found, one a line.
 type Problems []Problem
 
-func (ps Problems) Error() string {
-	lines := make([]string, len(ps))
-	for i, p := range ps {
-		lines[i] = p.Error()
-	}
-	return strings.Join(lines, "\n")
-}
+func (ps Problems) Error() string { return readable.Errors(ps) }
 
 func (ps Problems) join(err error) Problems {
 	var more Problems

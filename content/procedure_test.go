@@ -46,9 +46,6 @@ func TestProceduresHaveEverySection(t *testing.T) {
 		if got := strings.Count(r.Page.HTML, "step-source"); got != len(steps) || got == 0 {
 			t.Errorf("%s shows the source of %d steps, but its commands run %d", r.File, got, len(steps))
 		}
-		for _, warning := range r.Rehearsal.Warnings(r.File) {
-			t.Error(warning)
-		}
 	}
 }
 

@@ -2,7 +2,6 @@ package content
 
 import (
 	"bytes"
-	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
@@ -12,11 +11,14 @@ import (
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/renderer"
+	"github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
 	"github.com/yuin/goldmark/util"
 	"go.abhg.dev/goldmark/anchor"
 	"go.abhg.dev/goldmark/frontmatter"
 	"go.abhg.dev/goldmark/toc"
+
+	"quorumlab/internal/readable"
 )
 
 // Page is markdown made into HTML.
@@ -31,13 +33,11 @@ type Page struct {
 	Questions []Question // the marked ones, in order
 	Assumes   []string   // a lesson's direct prerequisites, by ID
 
-	assumesLine    int               // for CheckAssumes
-	estimated      bool              // the front matter has no minutes
-	linkedImages   []Link            // those of Links that are images
-	unparsedImages []int             // their lines
-	warnings       Problems          // found while rendering; see Warnings
-	predictions    []asked           // for Check
-	formerAnchors  map[string]string // the current anchor for each former one
+	assumesLine   int               // for CheckAssumes
+	estimated     bool              // the front matter has no minutes
+	linkedImages  []Link            // those of Links that are images
+	predictions   []asked           // for Check
+	formerAnchors map[string]string // the current anchor for each former one
 }
 
 // Heading is one line of a table of contents.
@@ -88,6 +88,7 @@ func render(
 		run.problem(1, "%v", err)
 	}
 	run.page.HTML = keepWhole(inOrder(out.String()))
+	run.checkControls()
 	slices.SortStableFunc(run.problems, func(a, b Problem) int { return a.Line - b.Line })
 	return run.page, meta, run.problems
 }
@@ -151,7 +152,7 @@ func inOrder(html string) string {
 }
 
 func (r *rendering) problem(line int, format string, args ...any) {
-	r.problems = append(r.problems, Problem{r.file, line, fmt.Sprintf(format, args...)})
+	r.problems = append(r.problems, Problem{r.file, line, readable.Sprintf(format, args...)})
 }
 
 // lineAt is the number of the line that holds byte offset.
@@ -194,8 +195,8 @@ func (r *rendering) inspectNode(n ast.Node) {
 			r.problem(r.lineOf(n), "headings must start at ##, because # is reserved for the page title")
 		}
 	case *ast.Paragraph, *ast.TextBlock:
-		r.noteUnparsedImage(n)
-		r.noteUnparsedHeadings(n)
+		r.checkUnparsedImage(n)
+		r.checkUnparsedHeadings(n)
 	case *ast.Image:
 		r.image(n)
 	case *ast.Link:
@@ -209,6 +210,8 @@ func (r *rendering) link(destination []byte, n ast.Node) {
 	line := r.lineOf(n)
 	if len(destination) == 0 {
 		r.problem(line, "a link has no URL")
+	} else if html.IsDangerousURL(destination) { // the renderer would drop it
+		r.problem(line, "a page cannot link to %q; use an https: URL or a page of the site", string(destination))
 	}
 	r.page.Links = append(r.page.Links, Link{string(destination), line})
 }

@@ -125,10 +125,13 @@ func (y *yamlReader) checkKind(root *yaml.Node) {
 	require(courseyaml.Field(root, "fault") != root, root, "kind", "a cause: missing required field fault")
 	require(!hasCluster, root, "cluster", "a cause has no cluster; use incident.topologies")
 	require(e.Level < len(levels), root, "level", "the level of a cause is 1 or 2; hard incidents come from incident.combines")
+	for _, name := range []string{"any_order", "par", "hide_setup"} {
+		require(courseyaml.Field(root, name) == root, root, name, "a cause cannot have "+name)
+	}
 	oneStep := len(e.Spec.Steps) == 1 && e.Spec.Steps[0].ID == grader.RepairStep
 	if require(oneStep, root, "steps", "a cause has exactly one step, with the ID repair"); oneStep {
 		step := courseyaml.Field(root, "steps").Content[0]
-		for _, name := range []string{"while", "stays", "within", "points", "credit", "reboot", "lasting"} {
+		for _, name := range []string{"while", "stays", "within", "points", "credit", "reboot", "lasting", "final", "explain"} {
 			require(courseyaml.Field(step, name) == step, step, name, fmt.Sprintf("the step of a cause cannot have %s", name))
 		}
 	}

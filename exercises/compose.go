@@ -91,7 +91,7 @@ func (c *composer) spec(level int, parts []*Exercise) grader.Spec {
 				incident.Reboot = append(incident.Reboot, name)
 			}
 		}
-		spec.Start += subshell(part.Spec.Start, " || exit")
+		spec.Start += subshell(part.Spec.Start, exitIfFailed)
 		spec.Files = append(spec.Files, part.Spec.Files...)
 		spec.Never = append(spec.Never, part.Spec.Never...)
 		spec.Allow = grader.Allow{
@@ -115,6 +115,10 @@ func (c *composer) spec(level int, parts []*Exercise) grader.Spec {
 	spec.Steps = []grader.Step{{ID: grader.DiagnosisStep, Title: "The cause is named correctly", Until: "False", Points: 1}, repair}
 	return spec
 }
+
+// exitIfFailed follows a subshell. With `|| exit`, the shell would count every failure inside it as handled, and would
+// report none to the author.
+const exitIfFailed = "\ncase $? in 0) ;; *) exit 1 ;; esac"
 
 // subshell keeps a script's variables and exit commands from affecting the scripts after it.
 func subshell(script, suffix string) string {

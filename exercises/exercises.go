@@ -32,6 +32,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/internal/coursefs"
 	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
 )
 
@@ -142,8 +143,13 @@ func Replace(all, more []*Exercise) []*Exercise {
 // joins all mistakes, each with file and, where one is known, line and column.
 func Load(folder Folder) ([]*Exercise, error) {
 	var all []*Exercise
-	var mistakes []error
-	for _, dir := range coursefs.DirsWith(folder.FS, definitionFile) {
+	dirs := coursefs.DirsWith(folder.FS, definitionFile)
+	misnamed := coursefs.CheckNames(folder.FS, folder.Name, definitionFile)
+	if misnamed == nil {
+		misnamed = folder.RefuseOutside(dirs, "an exercise is a direct subdirectory that has exercise.yaml")
+	}
+	mistakes := []error{misnamed}
+	for _, dir := range dirs {
 		e, err := folder.LoadOne(dir)
 		if err != nil {
 			mistakes = append(mistakes, err)
@@ -170,7 +176,7 @@ func (f Folder) LoadOne(dir string) (*Exercise, error) {
 	builtIn := causeVariations(text, root)
 	variations := append(builtIn, readVariations(root)...)
 	blank := reader{folder: f, dir: dir, variations: variations, isCause: builtIn != nil, conditions: conditions{}}
-	blank.definition = path.Base(definition)
+	blank.definition, blank.used = path.Base(definition), map[string]bool{}
 	first, err := loadVariant(blank, 0)
 	if err != nil {
 		return nil, err
@@ -182,6 +188,9 @@ func (f Folder) LoadOne(dir string) (*Exercise, error) {
 			return nil, fmt.Errorf("in the variant %v: %w", choose(variations, n), err)
 		}
 		first.Variants = append(first.Variants, variant)
+	}
+	if err := blank.refuseUnread(first); err != nil {
+		return nil, err
 	}
 	return first, nil
 }
@@ -201,7 +210,7 @@ func loadVariant(r reader, n int) (*Exercise, error) {
 	}
 	r.read()
 	if len(r.mistakes) > 0 {
-		return nil, errors.Join(r.mistakes...)
+		return nil, errors.New(readable.Errors(r.mistakes))
 	}
 	if r.isCause { // OnCall compiles it
 		return r.exercise, nil
@@ -211,6 +220,9 @@ func loadVariant(r reader, n int) (*Exercise, error) {
 
 // keepEverything is what every runbook is held to that does not say may_lose.
 var keepEverything = grader.Never{When: "lost", Say: "A write that was acknowledged is gone.", Fatal: true}
+
+// maxCompiledBytes leaves most of a recording, which contains its exercise, to the learner's inputs.
+const maxCompiledBytes = recording.MaxBytes / 4
 
 func (e *Exercise) compile() error {
 	e.Spec.ID, e.Spec.Title, e.Spec.World = e.ID, e.Title, e.World
@@ -224,6 +236,10 @@ func (e *Exercise) compile() error {
 	}
 	if text, err = recording.Canonical(text); err != nil {
 		return err
+	}
+	if len(text) > maxCompiledBytes {
+		return fmt.Errorf("%s:1: the scripts, steps and files of an exercise may have %s in total",
+			e.File(), readable.Bytes(maxCompiledBytes))
 	}
 	if _, err := grader.Parse(text); err != nil {
 		return fmt.Errorf("%s:1: %w", e.File(), err)

@@ -154,7 +154,7 @@ func TestMistakes(t *testing.T) {
 		{"field twice", yaml("minutes: 5", "minutes: 5\nminutes: 6"), at + "4:1: duplicate field minutes"},
 		{"empty title", yaml("title: Kill it", "title: ''"), at + "1:8: expected a string"},
 		{"number", yaml("minutes: 5", "minutes: five"), at + `3:10: expected an integer of at least 1, not "five"`},
-		{"time", yaml("hold: 5s", "hold: 5"), at + `10:11: expected a duration such as 5s or 200ms, not "5"`},
+		{"time", yaml("hold: 5s", "hold: 5"), at + `10:11: "5" has no unit, so it could be seconds or milliseconds; write a duration such as 5s or 200ms`},
 		{"id", yaml("id: down", "id: Down it"), at + `7:9: expected lowercase words joined by hyphens, not "Down it"`},
 		{"id twice", yaml("id: write", "id: down"), at + "12:5: duplicate step ID down"},
 		{"members", yaml("members: 3", "members: 12"), at + `4:20: expected an integer from 1 to 9, not "12"`},

@@ -14,6 +14,8 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"quorumlab/grader"
+	"quorumlab/internal/coursefs"
+	"quorumlab/internal/readable"
 )
 
 // maxFileBytes bounds all the files of an exercise. They enter the lab in one input, and are part of every recording.
@@ -42,7 +44,7 @@ func (y *yamlReader) broughtFile() value {
 		var err error
 		f.Data, err = y.readBrought(path.Clean(from))
 		if err != nil {
-			y.mistake(n, "from: %s: %v", from, err)
+			y.mistake(n, "from: %s: %v", readable.Text(from), err)
 			return
 		}
 		if strings.HasSuffix(f.Path, "/") {
@@ -94,11 +96,20 @@ func (r *reader) readBrought(name string) ([]byte, error) {
 			return nil, fmt.Errorf("the files of an exercise may have %d KiB in total", maxFileBytes>>10)
 		}
 	}
+	r.markUsed(r.file(name))
 	data, err := fs.ReadFile(r.folder.FS, r.file(name))
+	if isUTF16(data) && path.Ext(name) != ".bin" {
+		return nil, errors.New("the lab's tools do not read UTF-16; save it as UTF-8, or name it NAME.bin to copy it unchanged")
+	}
 	if utf8.Valid(data) && bytes.IndexByte(data, 0) < 0 {
 		data = r.choice.fill(bytes.ReplaceAll(bytes.TrimPrefix(data, []byte("\ufeff")), []byte("\r\n"), []byte("\n")))
 	}
 	return data, err
+}
+
+func isUTF16(data []byte) bool {
+	hasMark := bytes.HasPrefix(data, []byte("\xff\xfe")) || bytes.HasPrefix(data, []byte("\xfe\xff"))
+	return hasMark && !bytes.Equal(coursefs.TextOrBytes(data), data)
 }
 
 // checkFiles is called once the cluster is known.

@@ -39,12 +39,14 @@ func (y *yamlReader) checkVersion() {
 func (y *yamlReader) script(into *string) value {
 	return value{textForm, func(n *yaml.Node) {
 		y.text(into).read(n)
-		_, err := shellparse.Parse(*into)
+		script, err := shellparse.Parse(*into)
 		if parse, ok := errors.AsType[syntax.ParseError](err); ok {
 			line := y.position(n).Line + int(parse.Pos.Line()) - 1
 			y.mistakeOnLine(line, "shell syntax: %s", parse.Text)
 		} else if err != nil {
 			y.mistake(n, "shell syntax: %v", err)
+		} else {
+			lintPasted(script, y.reportIn(n))
 		}
 	}}
 }
@@ -60,10 +62,15 @@ func (y *yamlReader) check(into *string) value {
 		if err != nil {
 			return // already reported
 		}
-		lintCheck(script, func(at syntax.Node, message string) {
-			y.mistakeOnLine(y.position(n).Line+int(at.Pos().Line())-1, "%s", message)
-		})
+		lintCheck(script, y.reportIn(n))
 	}}
+}
+
+// reportIn returns a function that reports a part of the script in n, at its line in the YAML file.
+func (y *yamlReader) reportIn(n *yaml.Node) func(at syntax.Node, message string) {
+	return func(at syntax.Node, message string) {
+		y.mistakeOnLine(y.position(n).Line+int(at.Pos().Line())-1, "%s", message)
+	}
 }
 
 func (y *yamlReader) allow() value {

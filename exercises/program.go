@@ -4,6 +4,7 @@ import (
 	"io/fs"
 	"path"
 	"strings"
+	"unicode/utf8"
 
 	"go.yaml.in/yaml/v4"
 
@@ -30,6 +31,9 @@ func (r *reader) source(base, what string) (text, name string) {
 		return "", ""
 	}
 	text = string(coursefs.TextOrBytes([]byte(r.text(path.Base(found[0]), what))))
+	if !utf8.ValidString(text) {
+		r.mistake(r.where(path.Base(found[0])), "this is not valid UTF-8; save the file as UTF-8")
+	}
 	return strings.TrimPrefix(text, ignoreTag), "main" + path.Ext(found[0])
 }
 

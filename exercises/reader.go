@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/internal/coursefs"
+	"quorumlab/internal/readable"
 )
 
 // reader reads one folder and collects every mistake in it.
@@ -27,7 +28,8 @@ type reader struct {
 	isCause    bool
 	conditions conditions
 	variations []variation
-	choice     choice // nil: the files stand as they are
+	choice     choice          // nil: the files stand as they are
+	used       map[string]bool // the files that any variant has used; see refuseUnread
 }
 
 // namedText is a text in quotes in a condition, and where.
@@ -39,7 +41,7 @@ func (r *reader) file(name string) string { return path.Join(r.dir, name) }
 func (r *reader) where(name string) string { return path.Join(r.folder.Name, r.dir, name) }
 
 func (r *reader) mistake(where, format string, args ...any) {
-	r.mistakes = append(r.mistakes, fmt.Errorf("%s: %s", where, fmt.Sprintf(format, args...)))
+	r.mistakes = append(r.mistakes, fmt.Errorf("%s: %s", where, readable.Sprintf(format, args...)))
 }
 
 // unreadable reports why a file could not be read. Some filesystems name the file and the line themselves.
@@ -141,7 +143,7 @@ func (r *reader) checkWrong() {
 		w.StopsAt = match[1]
 		stopped[w.StopsAt] = true
 		if len(steps) > 0 && r.exercise.Spec.StepIndex(w.StopsAt) < 0 {
-			r.mistake(where, "%s is not a step; the steps are %s", w.StopsAt, stepIDs(steps))
+			r.mistake(where, "%s is not a step; the steps are %s", readable.Text(w.StopsAt), stepIDs(steps))
 		}
 	}
 	if len(r.exercise.Wrong) < 2 {

@@ -48,11 +48,12 @@ func readVariations(root *yaml.Node) (all []variation) {
 	return all
 }
 
-// countVariants multiplies the words; 1 without variations.
+// countVariants multiplies the words; 1 without variations. It stops counting above maxVariants, because 64 names
+// would overflow the product to 0.
 func countVariants(all []variation) int {
 	n := 1
 	for _, v := range all {
-		n *= max(len(v.words), 1)
+		n = min(n*max(len(v.words), 1), maxVariants+1)
 	}
 	return n
 }
@@ -86,6 +87,7 @@ func (c choice) fill(text []byte) []byte {
 // readFile reads a file with the words filled in, and notes names that have no
 // words.
 func (r *reader) readFile(name string) ([]byte, error) {
+	r.markUsed(name)
 	text, err := fs.ReadFile(r.folder.FS, name)
 	if err != nil || r.choice == nil {
 		return text, err
@@ -125,8 +127,8 @@ func (y *yamlReader) checkVary(n *yaml.Node) {
 			}
 		}
 	}
-	if count := countVariants(y.reader.variations); count > maxVariants {
-		y.mistake(n, "vary: these values produce %d variants; the limit is %d", count, maxVariants)
+	if countVariants(y.reader.variations) > maxVariants {
+		y.mistake(n, "vary: these values produce more than the limit of %d variants", maxVariants)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -132,15 +133,24 @@ func (y *yamlReader) number(into *int, least, most int) value {
 	}}
 }
 
+// maxDuration is the length of the longest run.
+const maxDuration = recording.MaxTicks * recording.TickMicros * time.Microsecond
+
 // micros reads a time such as 5s, 1m30s or 200ms.
 func (y *yamlReader) micros(into *int64) value {
 	return value{timeForm, func(n *yaml.Node) {
 		d, err := time.ParseDuration(n.Value)
-		if n.Kind != yaml.ScalarNode || err != nil || d <= 0 {
+		_, notNumber := strconv.ParseFloat(n.Value, 64)
+		switch {
+		case notNumber == nil && err != nil:
+			y.mistake(n, "%q has no unit, so it could be seconds or milliseconds; write a duration such as 5s or 200ms", n.Value)
+		case n.Kind != yaml.ScalarNode || err != nil || d <= 0:
 			y.mistake(n, "expected a duration such as 5s or 200ms, not %q", n.Value)
-			return
+		case d < time.Microsecond || d > maxDuration:
+			y.mistake(n, "expected a duration from 1us to 2h, not %q", n.Value)
+		default:
+			*into = d.Microseconds()
 		}
-		*into = d.Microseconds()
 	}}
 }
 
@@ -214,7 +224,7 @@ func (y *yamlReader) exerciseFields() []field {
 				"exercise, and each learner gets one variant.", y.vary()},
 		{"cluster", false, "The initial cluster. Required unless kind is incident.", y.cluster()},
 		{"files", false, "Files to copy to the machines before the start script.", y.list("files", y.broughtFile())},
-		{"start", false, "Shell commands that run before the learner gets a prompt.", y.located("start", y.text(&e.Spec.Start))},
+		{"start", false, "Shell commands that run before the learner gets a prompt.", y.located("start", y.script(&e.Spec.Start))},
 		{"fault", false,
 			"A shell script that breaks the cluster after the start script. The default rules protect the data as it " +
 				"was before the fault.",

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"quorumlab/internal/readable"
 	"quorumlab/internal/savedtext"
 )
 
@@ -19,6 +20,12 @@ import (
 var (
 	sourceExtensions = []string{".md", ".yaml", ".yml", ".sh"}
 	dataExtensions   = []string{".json", ".txt", ".csv"}
+)
+
+// Limits of one file. The longest built-in page has 70 KB, and an image may have 2 MB.
+const (
+	maxSourceBytes = 1 << 20
+	maxOtherBytes  = 2 << 20
 )
 
 // Dir returns the files of a course in a directory.
@@ -52,9 +59,10 @@ func (f files) ReadDir(name string) ([]fs.DirEntry, error) {
 }
 
 func (f files) ReadFile(name string) ([]byte, error) {
-	data, err := fs.ReadFile(f.FS, name)
+	file := filepath.Join(f.name, name)
+	data, err := f.readWithinLimit(name)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%s: %w", readable.Text(file), withoutPath(err))
 	}
 	if slices.Contains(dataExtensions, path.Ext(name)) {
 		return TextOrBytes(data), nil
@@ -63,13 +71,48 @@ func (f files) ReadFile(name string) ([]byte, error) {
 		return data, nil
 	}
 	text, err := savedtext.Text(data)
-	file := filepath.Join(f.name, name)
 	if at, ok := errors.AsType[*savedtext.Error](err); ok {
 		return nil, fmt.Errorf("%s:%d: %s", file, at.Line, at.Cause)
 	} else if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
 	}
 	return text, nil
+}
+
+// readWithinLimit looks at a file before it opens it, because reading a pipe or a device may never end.
+func (f files) readWithinLimit(name string) ([]byte, error) {
+	limit := int64(maxOtherBytes)
+	if slices.Contains(sourceExtensions, path.Ext(name)) {
+		limit = maxSourceBytes
+	}
+	switch info, err := fs.Stat(f.FS, name); {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, errors.New("expected a regular file")
+	case info.Size() > limit:
+		return nil, fmt.Errorf("the file is larger than the limit of %s", readable.Bytes(limit))
+	}
+	return fs.ReadFile(f.FS, name)
+}
+
+// withoutPath removes the system call and the relative path from the error of a filesystem.
+func withoutPath(err error) error {
+	if located, ok := errors.AsType[*fs.PathError](err); ok {
+		return located.Err
+	}
+	return err
+}
+
+// CheckDir returns an error unless dir is a directory.
+func CheckDir(dir string) error {
+	switch info, err := os.Stat(dir); {
+	case err != nil:
+		return fmt.Errorf("%s: %w", readable.Text(dir), withoutPath(err))
+	case !info.IsDir():
+		return fmt.Errorf("%s is a file; expected a directory", readable.Text(dir))
+	}
+	return nil
 }
 
 // TextOrBytes decodes data if it is text in UTF-8 or UTF-16.

@@ -44,3 +44,39 @@ func TestLookalikes(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+// unopenable lists its files, but fails the test if one is opened.
+type unopenable struct {
+	fs.StatFS
+	t *testing.T
+}
+
+func (u unopenable) Open(name string) (fs.File, error) {
+	u.t.Errorf("%s was opened", name)
+	return nil, fs.ErrInvalid
+}
+
+func TestAFileIsRefusedBeforeItIsRead(t *testing.T) {
+	files := New(unopenable{fstest.MapFS{
+		"task.md":    {Data: make([]byte, maxSourceBytes+1)},
+		"starter.go": {Data: make([]byte, maxOtherBytes+1)},
+		"pipe.sh":    {Mode: fs.ModeNamedPipe},
+	}, t}, "c")
+	for name, want := range map[string]string{
+		"task.md":    "the file is larger than the limit of 1 MiB",
+		"starter.go": "the file is larger than the limit of 2 MiB",
+		"pipe.sh":    "expected a regular file",
+	} {
+		if _, err := fs.ReadFile(files, name); err == nil || err.Error() != filepath.Join("c", name)+": "+want {
+			t.Errorf("%s: got %v, want %s", name, err, want)
+		}
+	}
+}
+
+func TestABrokenLinkToALessonIsAnError(t *testing.T) {
+	link := &fstest.MapFile{Mode: fs.ModeSymlink, Data: []byte("moved")}
+	err := CheckNames(New(fstest.MapFS{"a": link, ".#a": link, ".venv": link}, "c"), "c", "lesson.md")
+	if err == nil || err.Error() != "c/a: file does not exist" {
+		t.Errorf("got %v", err)
+	}
+}

@@ -2,7 +2,6 @@ package courseyaml
 
 import (
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -13,8 +12,7 @@ import (
 //
 // The struct's fields with a yaml tag are the valid ones. They may be strings, integers, booleans, slices, maps with
 // string keys, structs, pointers and nodes. A field without a value keeps its default. yaml.v4's own decoder is not
-// used, because it reads 7.5 as 7 and 010 as 8, and its errors name Go types. An integer with the tag
-// fraction:"drop" does read 7.5 as 7, for the fields in which released courses can rely on that.
+// used, because it reads 7.5 as 7 and 010 as 8, and its errors name Go types.
 func Decode(text []byte, into any) (*yaml.Node, []Error) {
 	root, errs := Parse(text)
 	if root != nil && errs == nil {
@@ -74,12 +72,10 @@ func decodeScalar(n *yaml.Node, into reflect.Value) error {
 func decodeStruct(n *yaml.Node, into reflect.Value) (errs []Error) {
 	var names []string
 	fields := map[string]reflect.Value{}
-	dropsFraction := map[string]bool{}
 	for _, field := range reflect.VisibleFields(into.Type()) {
 		if name := field.Tag.Get("yaml"); name != "" && name != "-" {
 			names = append(names, name)
 			fields[name] = into.FieldByIndex(field.Index)
-			dropsFraction[name] = field.Tag.Get("fraction") == "drop"
 		}
 	}
 	if n.Kind != yaml.MappingNode {
@@ -87,9 +83,6 @@ func decodeStruct(n *yaml.Node, into reflect.Value) (errs []Error) {
 	}
 	for pair := range slices.Chunk(n.Content, 2) {
 		key, value := pair[0], pair[1]
-		if dropsFraction[key.Value] {
-			value = withoutFraction(value)
-		}
 		if field, ok := fields[key.Value]; ok {
 			errs = append(errs, decode(value, field)...)
 		} else {
@@ -97,14 +90,6 @@ func decodeStruct(n *yaml.Node, into reflect.Value) (errs []Error) {
 		}
 	}
 	return errs
-}
-
-var fraction = regexp.MustCompile(`^(\d+)\.\d*$`)
-
-func withoutFraction(n *yaml.Node) *yaml.Node {
-	whole := *n
-	whole.Value = fraction.ReplaceAllString(n.Value, "$1")
-	return &whole
 }
 
 // decodeSlice removes empty items from n too, so that an element and its node have the same index.

@@ -5,7 +5,6 @@ package courseyaml
 import (
 	"bytes"
 	"errors"
-	"fmt"
 	"io"
 	"regexp"
 	"slices"
@@ -24,7 +23,7 @@ type Error struct {
 
 // At returns an error at the position of a node.
 func At(n *yaml.Node, format string, args ...any) Error {
-	return Error{n.Line, n.Column, fmt.Sprintf(format, args...)}
+	return Error{n.Line, n.Column, readable.Sprintf(format, args...)}
 }
 
 // Aliases may add maxAliasBytes to a text, counting nodeBytes for each value. Files can be uploaded, and a few lines
@@ -58,11 +57,8 @@ func Parse(text []byte) (root *yaml.Node, errs []Error) {
 		r.lines = append(r.lines, []rune(line))
 	}
 	root, _ = r.resolve(roots[0], "")
-	for _, later := range roots[1:] {
-		if later.Kind != yaml.ScalarNode { // plain text after --- is a note, and sets nothing
-			r.fail(later, "this starts a second YAML document, which would be ignored; remove the --- above it")
-			break
-		}
+	if len(roots) > 1 {
+		r.fail(roots[1], "this starts a second YAML document, which would be ignored; remove the --- above it")
 	}
 	if r.endless {
 		return nil, r.errs
@@ -106,12 +102,19 @@ func (r *resolver) resolve(n *yaml.Node, field string) (*yaml.Node, int) {
 	if n.Kind == yaml.ScalarNode {
 		r.checkTag(n)
 		r.checkPasted(n, field)
+		r.checkControls(n, field)
 	}
 	size := nodeBytes + len(n.Value)
 	for i, child := range n.Content {
 		within := field
-		if isValue := n.Kind == yaml.MappingNode && i%2 == 1; isValue && field != varyField {
-			within = n.Content[i-1].Value
+		switch {
+		case n.Kind == yaml.SequenceNode:
+			r.checkComment(nil, child)
+		case i%2 == 1:
+			r.checkComment(n.Content[i-1], child)
+			if field != varyField {
+				within = n.Content[i-1].Value
+			}
 		}
 		resolved, childSize := r.resolve(child, within)
 		n.Content[i] = resolved
@@ -133,7 +136,8 @@ func (r *resolver) follow(alias *yaml.Node) (*yaml.Node, int) {
 	switch {
 	case r.endless:
 	case !resolved:
-		r.fail(alias, "the alias *%s must follow the end of its anchor's value, in the same document", alias.Value)
+		r.fail(alias, "the alias *%s must follow the end of its anchor's value, in the same document",
+			readable.Text(alias.Value))
 	case r.added > maxAliasBytes:
 		r.fail(alias, "aliases may add at most %s to a file", readable.Bytes(maxAliasBytes))
 	default:

@@ -12,7 +12,6 @@ type sample struct {
 	Check string   `yaml:"check" json:",omitempty"`
 	TLS   bool     `yaml:"tls" json:",omitempty"`
 	N     int      `yaml:"n" json:",omitempty"`
-	Order int      `yaml:"order" json:",omitempty" fraction:"drop"`
 	List  []string `yaml:"list" json:",omitempty"`
 	More  []sample `yaml:"more" json:",omitempty"`
 }
@@ -27,7 +26,6 @@ func TestSpellingsHaveTheirMeaning(t *testing.T) {
 			"n: 10", "n: 010", "n: +10", "n: '10'", "n: 0xA", "n: 0o12", "n: 0b1010", "n: 1_0", "n: 10.0", "n: 1e1",
 			"---\nn: 10\n...\n", "n: 10\n---\n", "%YAML 1.2\n---\nn: 10", "n:\t10",
 		},
-		`{"Order":2}`:          {"order: 2.5", "order: 2\n---\nNotes for the next term"},
 		`{"Title":"3.10"}`:     {"title: 3.10", "title: !!binary My4xMA=="},
 		`{"Title":"null"}`:     {"title: 'null'", "title: !!str null"},
 		`{"Title":"“A” b"}`:    {"title: “A” b"},
@@ -58,11 +56,12 @@ func TestErrorsNameTheLineAndTheCause(t *testing.T) {
 		"tls: 1":                         `1: expected true or false, not "1"`,
 		"n: 7.5":                         `1: expected an integer, not "7.5"`,
 		"n: .inf":                        "1: expected an integer",
+		"n: 9223372036854775807":         "1: expected an integer",
 		"n: 1e30":                        "1: expected an integer",
 		"n: [1]":                         "1: expected an integer, not a list",
 		"title: [Draft]":                 "1: expected a string, not a list; put quotes",
 		"n: 1\ntitel: a":                 "2: unknown field titel; valid fields are title, check,",
-		`"\e[2J": 1`:                     `1: unknown field \x1b[2J;`,
+		`"\u202e[2J": 1`:                 `1: unknown field \u202e[2J;`,
 		"n: 1\nn: 2":                     "2: duplicate field n",
 		"n: 1\n---\ntls: true":           "3: this starts a second YAML document",
 		"n: 1\n---\ntitle: a: b":         "3: YAML reads the punctuation",

@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"go.yaml.in/yaml/v4"
+
+	"quorumlab/internal/readable"
 )
 
 // maxWork bounds a text's lines times its bytes, because brokenLine takes quadratic time and files can be uploaded.
@@ -28,13 +30,13 @@ func explainSyntax(text []byte, err error) Error {
 		// The context is where an unclosed quote or bracket opens. The error itself can be after the last line.
 		lastLine := bytes.Count(bytes.TrimRight(text, "\n"), []byte("\n")) + 1
 		line = min(cmp.Or(located.ContextMark.Line, located.Mark.Line), lastLine)
-		message = located.Message
+		message = readable.Text(located.Message)
 	}
 	if lines := strings.SplitAfter(string(text), "\n"); len(lines)*len(text) <= maxWork {
 		i := brokenLine(lines)
 		if fixed := quoteValue(lines[i]); fixed != "" && parses(strings.Join(lines[:i], "")+fixed) {
 			const advice = "YAML reads the punctuation in this value as syntax; put quotes around it: "
-			return Error{Line: i + 1, Text: advice + strings.TrimSpace(fixed)}
+			return Error{Line: i + 1, Text: advice + readable.Text(strings.TrimSpace(fixed))}
 		}
 		if unclosed, closer := unclosedValue(lines); closer != "" {
 			return Error{Line: unclosed + 1, Text: "this value has no closing " + closer}

@@ -28,14 +28,14 @@ func Bool(n *yaml.Node) (bool, error) {
 	return false, Expected("true or false", n)
 }
 
-// Int reads a whole number in any notation, with or without quotes. As in YAML 1.2, 010 is ten.
+// Int reads a whole number in any notation, with or without quotes. As in YAML 1.2, 010 is ten. It has at most
+// 32 bits, so that sums of points and minutes cannot overflow.
 func Int(n *yaml.Node) (value int, ok bool) {
 	digits := strings.ReplaceAll(n.Value, "_", "")
-	if v, err := strconv.Atoi(digits); err == nil {
-		return v, true
-	}
-	if v, err := strconv.ParseInt(digits, 0, 0); err == nil {
-		return int(v), true
+	for _, base := range []int{10, 0} {
+		if v, err := strconv.ParseInt(digits, base, 32); err == nil {
+			return int(v), true
+		}
 	}
 	v, err := strconv.ParseFloat(digits, 64)
 	if err != nil || v != math.Trunc(v) || math.Abs(v) > math.MaxInt32 {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"unicode"
 	"unicode/utf8"
 )
 
@@ -13,9 +14,7 @@ const maxTextBytes = 300
 // Text escapes control characters, invisible characters and invalid UTF-8 as Go does, and replaces the middle of a
 // long text with an ellipsis.
 func Text(s string) string {
-	if len(s) > maxTextBytes {
-		s = strings.ToValidUTF8(s[:maxTextBytes/2], "") + "…" + strings.ToValidUTF8(s[len(s)-maxTextBytes/2:], "")
-	}
+	s = shorten(s)
 	var out strings.Builder
 	for s != "" {
 		r, n := utf8.DecodeRuneInString(s)
@@ -28,6 +27,23 @@ func Text(s string) string {
 		s = s[n:]
 	}
 	return out.String()
+}
+
+// FindControl returns the first control character other than a tab or a line ending, and its offset or -1.
+func FindControl(s string) (char rune, offset int) {
+	for offset, char := range s {
+		if unicode.IsControl(char) && char != '\t' && char != '\n' && char != '\r' {
+			return char, offset
+		}
+	}
+	return 0, -1
+}
+
+func shorten(s string) string {
+	if len(s) <= maxTextBytes {
+		return s
+	}
+	return strings.ToValidUTF8(s[:maxTextBytes/2], "") + "…" + strings.ToValidUTF8(s[len(s)-maxTextBytes/2:], "")
 }
 
 // Bytes formats a size in binary units, such as "512 B", "1.5 MiB" or "8 GiB".

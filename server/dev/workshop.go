@@ -87,8 +87,8 @@ func (w *Workshop) make() (*build.Built, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, problem := range built.Warnings() {
-		w.Log("warning: %s", problem)
+	for _, advice := range built.Advice() {
+		w.Log("advice: %s", advice)
 	}
 	return built, nil
 }

@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/server/internal/checkpoint"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
@@ -141,6 +142,8 @@ type Prober struct {
 	// Doubts: an attempt that may pass or not is a surprise as well if all deeds of a
 	// good script are in it and it does not pass. Somebody has to read its task.
 	Doubts bool
+	// Checkpoints, if there are any, saves repeating the setup for each attempt.
+	Checkpoints *checkpoint.Cache
 }
 
 // Try plays an attempt. It gives nil if that was judged as it should be; an error is
@@ -153,9 +156,10 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 	if strings.HasPrefix(problem, crashed) { // it may not happen again, so neither the base nor shrinking can refute it
 		return &Surprise{a, problem, a.Script()}, nil
 	}
-	if a.Expect == Passes || a.whole { // a script that fails by itself is no surprise here
-		if was, err := p.problem(ctx, a, a.base); was != "" || err != nil {
-			return nil, err
+	if a.Expect == Passes || a.whole { // if the script fails by itself, the changes are not the cause
+		unchanged := &Attempt{Exercise: a.Exercise, Seed: a.Seed, Base: a.Base, Changes: []string{"no change"}, Expect: Passes}
+		if was, err := p.problem(ctx, unchanged, a.base); was != "" || err != nil {
+			return &Surprise{unchanged, was, join(a.base)}, err
 		}
 	}
 	if len(a.applied) == 0 { // sabotage, whose last line is the point
@@ -173,6 +177,7 @@ func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, 
 	e := a.Exercise
 	outcome, err := p.Executor.Play(ctx, &play.Attempt{
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: a.Seed, Script: join(units), Grace: play.Grace(&e.Spec),
+		Checkpoints: p.Checkpoints,
 	})
 	var stuck *play.Stuck
 	switch {

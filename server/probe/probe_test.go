@@ -168,3 +168,12 @@ func TestACrashIsReportedAlthoughTheBaseCrashesToo(t *testing.T) {
 		t.Errorf("got %+v, %v", surprise, err)
 	}
 }
+
+func TestAScriptThatFailsUnchangedIsReported(t *testing.T) {
+	const base = "etcdctl put a b\n"
+	a := &Attempt{Exercise: &exercises.Exercise{}, Expect: Passes, base: unitsOf(base), units: unitsOf("lab status\n" + base)}
+	surprise, err := Prober{Executor: judgeOf{wants: "Jane"}}.Try(t.Context(), a)
+	if err != nil || surprise == nil || surprise.Script != base {
+		t.Errorf("got %+v, %v", surprise, err)
+	}
+}

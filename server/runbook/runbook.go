@@ -18,6 +18,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/event"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/authoring"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 	"quorumlab/server/prove"
@@ -171,7 +172,7 @@ func Seeds(ctx context.Context, module *host.Module, e *exercises.Exercise, scri
 			for i := range next {
 				seed := first + uint64(i)
 				variant := e.ForSeed(seed)
-				results[i] = Run(ctx, module, variant, script(variant), seed)
+				results[i] = runTraced(play.Within(ctx, module), variant, script(variant), seed)
 			}
 		})
 	}
@@ -181,6 +182,16 @@ func Seeds(ctx context.Context, module *host.Module, e *exercises.Exercise, scri
 	close(next)
 	workers.Wait()
 	return results
+}
+
+// runTraced also fails a seed whose setup has failed, because the script has then not met the incident.
+func runTraced(begin play.Begin, e *exercises.Exercise, script string, seed uint64) Result {
+	trace := authoring.Trace{Exercise: e}
+	r, _ := run(begin, e, script, play.Options{Seed: seed, OnScript: trace.See}) // the error is in r.Why
+	if failures := trace.Failures(); len(failures) > 0 {
+		r.Holds, r.Why = false, "setup: "+failures[0]
+	}
+	return r
 }
 
 // Summary is many results in one sentence and a few figures.

@@ -60,8 +60,9 @@ func rootAttributes(data []byte) (map[string]string, error) {
 		XMLName    xml.Name   `xml:"svg"`
 		Attributes []xml.Attr `xml:",any,attr"`
 	}
-	if err := decoder.Decode(&root); err != nil {
-		return nil, fmt.Errorf("not an SVG image: %w", err)
+	if decoder.Decode(&root) != nil {
+		line, _ := decoder.InputPos()
+		return nil, fmt.Errorf("not an SVG image, or damaged at its line %d", line)
 	}
 	if root.XMLName.Space == "" {
 		return nil, errors.New(`the <svg> element needs xmlns="http://www.w3.org/2000/svg"`)

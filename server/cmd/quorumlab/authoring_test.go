@@ -79,13 +79,48 @@ func TestPlayShowsTaskAndResultOnStderr(t *testing.T) {
 	}
 }
 
-func TestProbeWarnsOnceOfABrokenSetup_slow(t *testing.T) {
+func TestAFailedSetupCommandFailsEveryCheck(t *testing.T) {
 	dir, edit := newExercise(t)
-	edit("start: |\n", "start: |\n  lab kil m1\n  cat missing\n")
-	_, warnings, _ := quorumlab(t, "", withLab(t, "exercise", "probe", "--attempts", "2", "--seeds", "1", dir)...)
-	if strings.Count(warnings, "exercise.yaml:") != 2 || !strings.Contains(warnings, "lab kil m1") ||
-		!strings.Contains(warnings, "cat missing") || strings.Count(warnings, "|| true") != 1 {
-		t.Errorf("got %q", warnings)
+	edit("start: |\n", "start: |\n  cat missing\n  cat optional || true\n  ! cat absent\n")
+	for _, args := range [][]string{
+		{"exercise", "check", "--attempt", "solution", dir},
+		{"exercise", "probe", "--attempts", "6", dir},
+		{"runbook", "my-exercise", "--exercises", dir},
+	} {
+		out, errs, err := quorumlab(t, "", withLab(t, append(args, "--seeds", "1")...)...)
+		text := out + errs
+		if err == nil || !strings.Contains(text, "`cat missing` exited") || strings.Count(text, "add `|| true`") != 1 {
+			t.Errorf("%q: got %v and\n%s", args, err, text)
+		}
+	}
+}
+
+func TestAFailedCommandInTheStartOfACauseFailsTheCheck_slow(t *testing.T) {
+	dir, edit := newExercise(t, "--incident")
+	edit("fault: |\n", "start: cat missing; true\nfault: |\n")
+	_, errs, err := quorumlab(t, "", withLab(t, "exercise", "check", "--seeds", "1", "--attempt", "solution", dir)...)
+	if err == nil || !strings.Contains(errs, "start: `cat missing` exited") {
+		t.Errorf("got %v and\n%s", err, errs)
+	}
+}
+
+func TestAuthoringFlagsAreUsedOrRefused(t *testing.T) {
+	for want, args := range map[string][]string{
+		"--jobs: expected 1 to":                 {"lesson", "check", "--jobs", "0"},
+		"--jobs: expected 1 to 1024, not -1":    {"runbook", "runbook-replace", "--jobs", "-1"},
+		"--seeds: expected 1 to":                {"exercise", "check", "--seeds", "1000000000000"},
+		"seeds start at 1 and end at":           {"exercise", "check", "--first", "18446744073709551615"},
+		"--attempts: expected 1 to":             {"exercise", "probe", "--attempts", "1000000000000"},
+		"the probe would prove nothing":         {"exercise", "probe", "--attempts", "6", "put-and-get", "split-six", "nospace"},
+		"exact-counter: probe does not support": {"exercise", "probe", "put-and-get", "exact-counter"},
+		"--links only lists links":              {"lesson", "check", "--links", "--strict"},
+		"--title: remove the control character": {"exercise", "new", filepath.Join(t.TempDir(), "a"), "--title", "a\x1b"},
+		"expected one directory":                {"site", "--out", t.TempDir(), "--content", ""},
+		"without spaces, ? or #":                {"site", "--out", t.TempDir(), "--url", "https://example.org/\x1b"},
+	} {
+		if _, _, err := quorumlab(t, "", args...); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", args, err, want)
+		}
 	}
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -36,16 +37,10 @@ func brandedWith(t *testing.T, markdown string) (dir, lesson string) {
 
 func TestBrandAndImagesAreServed_slow(t *testing.T) {
 	needSite(t)
-	// Released versions accept these three kinds of image, so a server must still start with them.
-	dir, lesson := brandedWith(t,
-		"![a](https://example.org/a.png) ![b](/icon-192.png) ![c](data:image/gif;base64,R0lGODlh)")
-	var log strings.Builder
-	files, _, err := course.Served(dir, "https://example.org/etcd", slog.New(slog.NewTextHandler(&log, nil)))
+	dir, _ := brandedWith(t, "![b](/icon-192.png) ![c](data:image/gif;base64,R0lGODlh)")
+	files, _, err := course.Served(dir, "https://example.org/etcd", slog.New(slog.DiscardHandler))
 	if err != nil {
 		t.Fatal(err)
-	}
-	if want := lesson + ":39: image https://example.org/a.png: remote"; !strings.Contains(log.String(), want) {
-		t.Errorf("want a warning with %q in %s", want, &log)
 	}
 	read := func(address string) string {
 		data, err := files.Read(address)
@@ -114,8 +109,8 @@ func TestACourseCanConsistOfABrand(t *testing.T) {
 	}
 }
 
-func TestAMisplacedBrandFileIsAWarning(t *testing.T) {
-	for name, warns := range map[string]bool{
+func TestAMisplacedBrandFileIsAnError(t *testing.T) {
+	for name, refused := range map[string]bool{
 		"lessons/site.yml": false, "lessons/site.yaml.txt": true, "site.yaml": true, "lessons/site.yaml": false,
 	} {
 		dir := t.TempDir()
@@ -123,10 +118,10 @@ func TestAMisplacedBrandFileIsAWarning(t *testing.T) {
 			os.WriteFile(filepath.Join(dir, name), []byte("name: School"), 0o666)); err != nil {
 			t.Fatal(err)
 		}
-		if got := course.IgnoredFiles(dir); len(got) == 1 != warns {
-			t.Errorf("%s: got %v", name, got)
+		if _, err := course.Open(dir); refused != strings.Contains(fmt.Sprint(err), name+": this is not read") {
+			t.Errorf("%s: got %v", name, err)
 		}
-		if _, err := course.LoadLessons(dir); (err == nil) == warns {
+		if _, err := course.LoadLessons(dir); (err == nil) == refused {
 			t.Errorf("%s alone: %v", name, err)
 		}
 	}

@@ -79,12 +79,12 @@ func TestLessonCheckSaysWhatIsWrong_slow(t *testing.T) {
 	}
 }
 
-func TestLessonCheckOnlyWarnsOfHiddenErrors_slow(t *testing.T) {
+func TestHiddenErrorsAreARuleOfStyle_slow(t *testing.T) {
 	folder := lessonFolder(t, "put a 1", "put a 1 2> /dev/null")
 	out, _, err := quorumlab(t, "", withLab(t, "lesson", "check", "--strict", "--seeds", "1", folder)...)
-	want := "warning: " + filepath.Join(folder, "lesson.md") + ":15: `etcdctl` may change state"
-	if err != nil || !strings.Contains(out, want) {
-		t.Errorf("expected success and %q, got %v\n%s", want, err, out)
+	want := filepath.Join(folder, "lesson.md") + ":15: `etcdctl` may change state"
+	if err == nil || !strings.Contains(out, want) {
+		t.Errorf("expected a failure and %q, got %v\n%s", want, err, out)
 	}
 }
 

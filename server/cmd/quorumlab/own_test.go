@@ -172,7 +172,7 @@ func TestSiteIsWritten_slow(t *testing.T) {
 	for want, args := range map[string][]string{
 		"is not empty; choose a new directory":                        {"site", "--out", out},
 		"--out is required: specify the output directory":             {"site"},
-		"--content: none must contain lessons/NAME/lesson.md or exer": {"site", "--out", filepath.Join(out, "x"), "--content", "none"},
+		"--content: none: no such file or directory":                  {"site", "--out", filepath.Join(out, "x"), "--content", "none"},
 		"--content: ../.. must contain lessons/NAME/lesson.md or exe": {"serve", "--content", "../.."},
 	} {
 		if _, _, err := quorumlab(t, "", args...); err == nil || !strings.Contains(err.Error(), want) {

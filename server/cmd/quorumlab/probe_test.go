@@ -31,15 +31,3 @@ func TestProbeFindsWhatIsMisjudged_slow(t *testing.T) {
 		t.Errorf("one that knows one form of a request: %v\n%s", err, out)
 	}
 }
-
-func TestProbeWarnsIfNoAttemptMustPass_slow(t *testing.T) {
-	dir, _ := newExercise(t)
-	for attempts, want := range map[string]bool{"1": true, "6": false} {
-		args := withLab(t, "exercise", "probe", "--attempts", attempts, "--seeds", "1", dir)
-		out, warnings, err := quorumlab(t, "", args...)
-		warned := strings.Contains(warnings, "raise --attempts")
-		if err != nil || strings.Contains(out, "(0 must pass") != want || warned != want {
-			t.Errorf("%s attempts: %v\n%s%s", attempts, err, out, warnings)
-		}
-	}
-}

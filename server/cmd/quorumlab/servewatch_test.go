@@ -22,7 +22,7 @@ func TestWatchRefusals(t *testing.T) {
 	for want, args := range map[string][]string{
 		"requires --content":         nil,
 		"no such file":               {"--content", "none"},
-		"is not a directory":         {"--content", "main.go"},
+		"expected a directory":       {"--content", "main.go"},
 		"cannot be used with --data": {"--content", ownDir, "--data", t.TempDir()},
 	} {
 		_, _, err := quorumlab(t, "", append([]string{"serve", "--watch", "--addr", "invalid"}, args...)...)

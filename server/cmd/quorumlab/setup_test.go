@@ -12,27 +12,24 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 	const start = "  etcdctl put city Oslo\n"
 	for _, test := range []struct {
 		old, now string
-		fails    bool
 		want     []string
 	}{
-		{"start: |\n", "fault: lab disk m2 slwo 200ms\nstart: |\n  etcdclt put a 1\n  etcdctl member lsit\n", true, []string{
+		{"start: |\n", "fault: lab disk m2 slwo 200ms\nstart: |\n  etcdclt put a 1\n  etcdctl member lsit\n", []string{
 			"yaml:8: fault: `lab disk m2 slwo 200ms` exited with status 2: lab disk: ",
 			"yaml:10: start: `etcdclt put a 1` exited with status 127",
 			"yaml:11: start: `etcdctl member lsit` has an unknown subcommand",
 		}},
-		{start, start + "  echo )\n", true, []string{"yaml:10: start: sh: "}},
-		{start, "  false || [ a = b ] && :\n  if false; then :; fi; false &\n  for f in a b; do\n    cat $f\n  done\n" + start,
-			false, []string{
-				"yaml:12: start: `cat $f` exited with status 1: cat: a: No such file",
-			}},
-		{"check: expect", "check: |\n      echo fine\n      echo a | grep -q b\n      expect", true, []string{
+		{start, "  false || [ a = b ] && :\n  if false; then :; fi; false &\n  for f in a b; do\n    cat $f\n  done\n" + start, []string{
+			"yaml:12: start: `cat $f` exited with status 1: cat: a: No such file",
+		}},
+		{"check: expect", "check: |\n      echo fine\n      echo a | grep -q b\n      expect", []string{
 			"yaml:23: check: `grep -q b` exited with status 1 and printed nothing",
 		}},
-		{"start: |\n", "files: [{from: task.md, to: a}, {from: task.md, to: a/b}]\nstart: |\n", true, []string{
+		{"start: |\n", "files: [{from: task.md, to: a}, {from: task.md, to: a/b}]\nstart: |\n", []string{
 			"yaml:8: files: mkdir",
 		}},
-		{"check: expect", "check: exepct", true, []string{"yaml:21: check: failed at `exepct"}},
-		{"start: |\n", "fault: >\n  true\n\n  etcdctl put a 1 --leese 3\nstart: |\n", true, []string{
+		{"check: expect", "check: exepct", []string{"yaml:21: check: failed at `exepct"}},
+		{"start: |\n", "fault: >\n  true\n\n  etcdctl put a 1 --leese 3\nstart: |\n", []string{
 			"yaml:11: fault: `etcdctl put a 1 --leese 3` exited with status 1: Error: unknown flag",
 		}},
 	} {
@@ -40,12 +37,12 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 		edit(test.old, test.now)
 		args := withLab(t, "exercise", "check", "--draft", "--seeds", "1", "--attempt", "solution", dir)
 		_, errs, err := quorumlab(t, "", args...)
-		if test.fails && !strings.Contains(errs, " exercise check --draft --seeds 1 ") {
+		if !strings.Contains(errs, " exercise check --draft --seeds 1 ") {
 			t.Errorf("no command that repeats the failure:\n%s", errs)
 		}
 		for _, want := range test.want {
 			located := regexp.MustCompile(`yaml:\d+: `).FindAllString(errs, -1)
-			if !strings.Contains(errs, want) || (err != nil) != test.fails || len(located) != len(test.want) {
+			if !strings.Contains(errs, want) || err == nil || len(located) != len(test.want) {
 				t.Errorf("want %q, got %v:\n%s", want, err, errs)
 			}
 		}
@@ -85,12 +82,7 @@ func TestADraftWithFilesCanBePlayed(t *testing.T) {
 	if err != notPassed || !strings.HasSuffix(out, "\non server-2\n600\n") {
 		t.Errorf("%v\n%s", err, out)
 	}
-	task, _ := os.ReadFile(filepath.Join(dir, "task.md"))
-	_ = os.WriteFile(filepath.Join(dir, "task.md"), append([]byte("```bash\nls\n```\n"), task...), 0o600)
-	_, errs, err := quorumlab(t, "", "exercise", "check", dir)
-	if !strings.Contains(errs, "task.md:1: a `bash` block") {
-		t.Errorf("no warning about the task: %s", errs)
-	}
+	_, _, err = quorumlab(t, "", "exercise", "check", dir)
 	if err == nil || !strings.Contains(err.Error(), "expected at least two wrong attempts") {
 		t.Errorf("the check of a draft: %v", err)
 	}

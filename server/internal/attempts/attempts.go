@@ -29,6 +29,7 @@ const (
 	untouched = "untouched" // no step may pass
 	Good      = "good"      // all steps pass
 	wrong     = "wrong"     // it stops at the step it names
+	setupOnly = "setup"     // of a programming exercise: no setup command fails
 )
 
 // Attempt is one script of an exercise, to be run with every seed.
@@ -54,8 +55,11 @@ type Trial struct {
 	crashed bool           // the player exited
 	triaged triage.Verdict // with --reproduce
 
-	messages []string // errors and warnings, as "LEVEL: FILE:LINE: …"
+	messages []string // errors and notes, as "LEVEL: FILE:LINE: …"
 }
+
+// Messages returns the failed commands that explain the problem.
+func (t *Trial) Messages() []string { return t.messages }
 
 type Check struct {
 	Executor  play.Executor
@@ -82,10 +86,18 @@ func Untested(all []*exercises.Exercise) (err error) {
 	return err
 }
 
+// Solution returns the attempt that types an exercise's solution.sh.
+func Solution(e *exercises.Exercise) Attempt {
+	return Attempt{Exercise: e, name: "solution", Kind: Good, Script: e.Solution}
+}
+
 func attempts(e *exercises.Exercise) []Attempt {
+	if course.IsProgram(e) {
+		return []Attempt{{Exercise: e, name: "setup", Kind: setupOnly}}
+	}
 	list := []Attempt{
 		{Exercise: e, name: "empty attempt", Kind: untouched},
-		{Exercise: e, name: "solution", Kind: Good, Script: e.Solution},
+		Solution(e),
 	}
 	for _, s := range e.Alternatives {
 		list = append(list, Attempt{Exercise: e, name: "alternatives/" + s.Name, Kind: Good, Script: s.Text})
@@ -120,8 +132,7 @@ func (c *Check) Run(ctx context.Context, all []*exercises.Exercise, jobs int) er
 	var list []Attempt
 	for _, e := range all {
 		if course.IsProgram(e) {
-			fmt.Fprintf(c.Progress, "the files are valid, but nothing was run: %v\n", course.ErrProgram(e))
-			continue
+			fmt.Fprintf(c.Progress, "note: only the files and the setup are checked: %v\n", course.ErrProgram(e))
 		}
 		list = append(list, attempts(e)...)
 	}
@@ -168,7 +179,7 @@ func selectAttempts(list []Attempt, only, skip []string) ([]Attempt, error) {
 func checkNames(flag string, names []string, list []Attempt) error {
 	for _, name := range names {
 		if !slices.ContainsFunc(list, func(a Attempt) bool { return a.isNamed(name) }) {
-			return fmt.Errorf(`%s: no attempt is named %q; expected solution, "empty attempt", `+
+			return fmt.Errorf(`%s: no attempt is named %.80q; expected solution, "empty attempt", `+
 				"alternatives/NAME or wrong/NAME, without .sh", flag, name)
 		}
 	}
@@ -295,9 +306,6 @@ func (c *Check) tryOne(ctx context.Context, listed *Attempt, t *Trial) {
 	}
 }
 
-// MayFailHint follows the warning of a failed setup command.
-const MayFailHint = " (add `|| true` if it may fail)"
-
 // Play notes what was not as expected, and whether the lab decided that.
 func (t *Trial) Play(ctx context.Context, executor play.Executor, a *Attempt) {
 	trace := authoring.Trace{Exercise: a.Exercise}
@@ -308,22 +316,20 @@ func (t *Trial) Play(ctx context.Context, executor play.Executor, a *Attempt) {
 		OnScript: trace.See, Checkpoints: labsource.Startups(),
 		OnCommand: func(c play.Command) {
 			if text := script.Failure(c); text != "" {
-				failed = append(failed, "warning: "+text)
+				failed = append(failed, "note: "+text)
 			}
 		},
 	})
 	var lost *play.Lost
 	t.crashed = errors.As(err, &lost)
 	t.known, t.messages = ctx.Err() == nil && !t.crashed, nil
-	for _, text := range trace.Errors() {
+	failures := trace.Failures()
+	for _, text := range failures {
 		t.messages = append(t.messages, "error: "+text)
 	}
-	for _, text := range trace.Warnings() {
-		t.messages = append(t.messages, "warning: "+text+MayFailHint)
-	}
 	switch {
-	case len(trace.Errors()) > 0:
-		where, _, _ := strings.Cut(trace.Errors()[0], ": ")
+	case len(failures) > 0:
+		where, _, _ := strings.Cut(failures[0], ": ")
 		t.Problem = "the setup has an error at " + where
 	case err != nil:
 		t.Problem = err.Error()
@@ -348,6 +354,8 @@ func judgeAttempt(a *Attempt, outcome *play.Outcome) string {
 	switch {
 	case setup >= 0:
 		return strings.TrimPrefix(v.Debrief[setup].Text, "exercise "+v.Exercise+": ")
+	case a.Kind == setupOnly:
+		return ""
 	case outcome.Incomplete:
 		return "ends in the middle of a command; look for an unclosed quote, block or here-document"
 	case a.fullMarks && v.Passed && v.Points < v.Of:
@@ -421,6 +429,8 @@ func (c *Check) report(list []Attempt, trials []Trial) (failed int) {
 		switch a.Kind {
 		case untouched:
 			what = "passes no step"
+		case setupOnly:
+			what = "succeeds"
 		case wrong:
 			what = "stops at " + cmp.Or(a.stopsAt, "any step")
 		}

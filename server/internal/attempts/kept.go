@@ -41,12 +41,17 @@ type keptTrial struct {
 	Problem string `json:"problem,omitempty"`
 }
 
+const (
+	linePrefix   = `{"lab":"` // of every keptTrial
+	maxLineBytes = 4 << 20    // above the longest problem, which can quote a line of a script
+)
+
 // OpenResults reads what is kept in a file, which need not be there yet. A last
 // line without its end is of a run that was ended while it wrote, and goes.
 func OpenResults(name, lab string) (*Results, error) {
 	file, err := os.OpenFile(name, os.O_RDWR|os.O_CREATE, 0o666)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("cannot open %s: %w", name, errors.Unwrap(err))
 	}
 	k := &Results{file: file, lab: lab, done: map[trialKey]string{}}
 	if err := k.read(); err != nil {
@@ -57,21 +62,22 @@ func OpenResults(name, lab string) (*Results, error) {
 
 func (k *Results) read() error {
 	whole := int64(0) // bytes of whole lines
-	lines := bufio.NewReader(k.file)
+	lines := bufio.NewReaderSize(k.file, maxLineBytes)
 	for n := 1; ; n++ {
-		line, err := lines.ReadBytes('\n')
-		if err == io.EOF {
+		invalid := fmt.Errorf("%s:%d: invalid saved result; name a new file, or one that --keep has written", k.file.Name(), n)
+		line, err := lines.ReadSlice('\n')
+		if err == io.EOF && bytes.HasPrefix([]byte(linePrefix), line[:min(len(line), len(linePrefix))]) {
 			break
 		}
-		if err != nil {
-			return err
+		if err != nil { // it is another file, whose last line must not be removed
+			return invalid
 		}
 		whole += int64(len(line))
 		var t keptTrial
 		dec := json.NewDecoder(bytes.NewReader(line))
 		dec.DisallowUnknownFields()
-		if err := dec.Decode(&t); err != nil {
-			return fmt.Errorf("%s:%d: invalid saved result: %w", k.file.Name(), n, err)
+		if dec.Decode(&t) != nil {
+			return invalid
 		}
 		k.done[t.trialKey] = t.Problem
 	}

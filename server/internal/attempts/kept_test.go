@@ -106,7 +106,19 @@ func TestFileThatKeepsSomethingElse(t *testing.T) {
 		t.Fatal(err)
 	}
 	_, err := OpenResults(file, "a")
-	if err == nil || !strings.HasPrefix(err.Error(), file+":2: invalid saved result: ") {
+	if err == nil || !strings.HasPrefix(err.Error(), file+":2: invalid saved result;") {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestAnotherFileIsNotTruncated(t *testing.T) {
+	const text = "notes without a line ending"
+	name := filepath.Join(t.TempDir(), "notes.txt")
+	if err := os.WriteFile(name, []byte(text), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	_, err := OpenResults(name, "lab")
+	if after, _ := os.ReadFile(name); err == nil || string(after) != text {
+		t.Errorf("got %v, and the file has %q", err, after)
 	}
 }

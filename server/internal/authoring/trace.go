@@ -62,17 +62,15 @@ func (t *Trace) See(e *event.Event) {
 	}
 }
 
-// Errors describes the setup commands that cannot have done what the author meant.
-func (t *Trace) Errors() []string { return t.failures(true) }
-
-// Warnings describes the other failed setup commands. A fault may make a command fail on purpose.
-func (t *Trace) Warnings() []string { return t.failures(false) }
-
-func (t *Trace) failures(mistyped bool) (all []string) {
+// Failures describes every setup command that has failed. Each is an error: the exercise then starts in another state
+// than its author wrote, and no result of an attempt proves anything.
+func (t *Trace) Failures() (all []string) {
 	for _, f := range t.setup {
-		if f.mistyped == mistyped {
-			all = append(all, f.where+": "+f.text)
+		text := f.where + ": " + f.text
+		if !f.mistyped {
+			text += " (add `|| true` if it may fail)"
 		}
+		all = append(all, text)
 	}
 	return all
 }

@@ -150,23 +150,7 @@ func (v Verifier) try(ctx context.Context, d *Draft, solve bool) ([]trial, error
 		})
 		v.Progress(fmt.Sprintf("Running %s with seed %d", what, seed))
 	}
-	err = cmp.Or(group.Wait(), ctx.Err())
-	for i := 1; i < len(trials) && solve; i++ {
-		trials[i].compareSetup(&trials[0])
-	}
-	return trials, err
-}
-
-// compareSetup makes it a problem if a setup command works only with the seed of the run. Learners would get
-// different exercises.
-func (t *trial) compareSetup(recorded *trial) {
-	for _, f := range t.trace.setup {
-		if !slices.ContainsFunc(recorded.trace.setup, func(other failure) bool { return other.where == f.where }) {
-			text := f.where + ": " + f.text
-			t.problems = append(t.problems, text)
-			t.warnings = slices.DeleteFunc(t.warnings, func(warning string) bool { return warning == text })
-		}
-	}
+	return trials, cmp.Or(group.Wait(), ctx.Err())
 }
 
 // NoteUngraded leaves out one command of a verified solution at a time, and notes those without which it passes.
@@ -208,7 +192,7 @@ func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, see
 		}
 	}
 	outcome, err := play.Here{Module: v.Module}.Play(ctx, attempt)
-	t.problems, t.warnings = t.trace.Errors(), append(t.trace.Warnings(), failed...)
+	t.problems, t.warnings = t.trace.Failures(), failed
 	if err != nil {
 		return err
 	}

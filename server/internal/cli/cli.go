@@ -2,13 +2,10 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/spf13/cobra"
 )
-
-var ErrFirstSeed = errors.New("--first 0: seeds start at 1")
 
 // NoArgs says what was expected of somebody who gave too much.
 func NoArgs(cmd *cobra.Command, args []string) error {

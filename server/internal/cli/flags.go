@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"runtime"
 
@@ -30,7 +31,13 @@ func GradingFlags(o *verifier.Options, cmd *cobra.Command) {
 
 // ContentFlag is --content of the commands that make a site.
 func ContentFlag(cmd *cobra.Command, dir *string) {
-	cmd.Flags().StringVar(dir, "content", "", "`DIR` with your own lessons/ and exercises/ to add to the course")
+	cmd.Flags().Func("content", "`DIR` with your own lessons/ and exercises/ to add to the course", func(value string) error {
+		if *dir != "" || value == "" { // an unset variable would publish the site without the course
+			return errors.New("expected one directory")
+		}
+		*dir = value
+		return nil
+	})
 }
 
 // SiteFlags adds --site and --rtt.

@@ -24,9 +24,9 @@ func ShellWord(text string) string {
 
 const DefaultURL = "http://127.0.0.1:8080"
 
-func Warn(out io.Writer, problems content.Problems) {
-	for _, problem := range problems {
-		fmt.Fprintln(out, "warning:", problem)
+func Advise(out io.Writer, advice content.Problems) {
+	for _, one := range advice {
+		fmt.Fprintln(out, "advice:", one)
 	}
 }
 

@@ -31,36 +31,28 @@ func Open(dir string) (*Custom, error) {
 	if dir == "" {
 		return own, nil
 	}
-	if at := below(dir, "lessons"); at != "" {
+	if err := coursefs.CheckDir(dir); err != nil {
+		return nil, fmt.Errorf("--content: %w", err)
+	}
+	if at := below(dir, OwnFolder); at != "" {
 		own.Lessons = []content.Folder{{FS: coursefs.Dir(at), Name: at, Own: true}}
 	}
-	if at := below(dir, "exercises"); at != "" {
+	if at := below(dir, exercisesDir); at != "" {
 		own.Exercises = []exercises.Folder{{FS: coursefs.Dir(at), Name: at}}
 	}
-	if err := own.misnamed(); err != nil {
-		return nil, err
+	if own.Lessons != nil || own.Exercises != nil {
+		if err := checkLayout(dir); err != nil {
+			return nil, err
+		}
 	}
 	files := coursefs.Dir(dir)
 	if coursefs.Exists(files, coursefs.YAML(files, OwnFolder+"/"+content.BrandFile)) || own.count() > 0 {
 		return own, nil
 	}
-	errs := []error{fmt.Errorf("--content: %s must contain lessons/NAME/lesson.md or exercises/NAME/exercise.yaml", dir)}
-	for _, ignored := range IgnoredFiles(dir) {
-		errs = append(errs, ignored)
-	}
-	return nil, errors.Join(errs...)
-}
-
-// misnamed names the files that nobody would read.
-func (o *Custom) misnamed() error {
-	var all []error
-	for _, folder := range o.Lessons {
-		all = append(all, coursefs.CheckNames(folder.FS, folder.Name, "lesson.md"))
-	}
-	for _, folder := range o.Exercises {
-		all = append(all, coursefs.CheckNames(folder.FS, folder.Name, "exercise.yaml"))
-	}
-	return errors.Join(all...)
+	_, lessonErr := content.Course(own.Lessons...) // these name the files that are not read
+	_, exerciseErr := ExercisesOf(own)
+	err := fmt.Errorf("--content: %s must contain lessons/NAME/lesson.md or exercises/NAME/exercise.yaml", dir)
+	return nil, errors.Join(err, checkLayout(dir), lessonErr, exerciseErr)
 }
 
 // count is how many lessons and exercises there are, with mistakes or without.
@@ -156,8 +148,8 @@ func Served(dir, siteURL string, log *slog.Logger) (*site.Site, *Known, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, problem := range append(IgnoredFiles(dir), built.Warnings()...) {
-		log.Warn("custom course", "problem", problem.Error())
+	for _, advice := range built.Advice() {
+		log.Info("custom course", "advice", advice.Error())
 	}
 	lessons, exercises := built.Count()
 	log.Info("site", "content", dir, "lessons", lessons, "exercises", exercises, "micros", time.Since(start).Microseconds())

@@ -1,10 +1,8 @@
 package course
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"path"
 	"path/filepath"
@@ -14,9 +12,7 @@ import (
 	"quorumlab/content"
 	"quorumlab/exercises"
 	"quorumlab/internal/coursefs"
-	"quorumlab/internal/courseyaml"
-	"quorumlab/internal/savedtext"
-	"quorumlab/server/internal/console"
+	"quorumlab/server/site/build"
 )
 
 // CheckLessonsExist reports exercises whose lesson is neither built in nor part of the exercise's own course,
@@ -55,13 +51,18 @@ func checkSection(e *exercises.Exercise) error {
 	}
 	file := path.Join(e.Lesson, "lesson.md")
 	for _, folder := range lessonSources(e) {
-		text, err := fs.ReadFile(folder.FS, file)
-		if _, unopened := errors.AsType[*fs.PathError](err); unopened {
+		if !coursefs.Exists(folder.FS, file) {
 			continue
-		} else if err != nil {
+		}
+		text, err := fs.ReadFile(folder.FS, file)
+		if err != nil {
 			return err
 		}
-		lesson, err := content.Read(e.Lesson, filepath.Join(folder.Name, file), text, folder.Own)
+		dir, err := fs.Sub(folder.FS, e.Lesson) // has its images
+		if err != nil {
+			return err
+		}
+		lesson, err := content.ReadIn(dir, e.Lesson, filepath.Join(folder.Name, file), text, folder.Own)
 		if err != nil {
 			return err
 		}
@@ -81,41 +82,11 @@ func LessonIDs(lessons fs.FS) (ids []string) {
 	return ids
 }
 
-// undecodedFiles names the UTF-16 files that enter the lab as they are. That may be the fault that an exercise is about.
-func undecodedFiles(e *exercises.Exercise) (warnings content.Problems) {
-	for _, f := range e.Spec.Files {
-		hasMark := bytes.HasPrefix(f.Data, []byte("\xff\xfe")) || bytes.HasPrefix(f.Data, []byte("\xfe\xff"))
-		if _, err := savedtext.Text(f.Data); hasMark && err == nil {
-			text := fmt.Sprintf("files: %q is copied in UTF-16, which the lab's tools do not read; save it as UTF-8", f.Path)
-			warnings = append(warnings, content.Problem{File: e.File(), Line: 1, Text: text})
-		}
-	}
-	return warnings
-}
-
-func yamlWarnings(e *exercises.Exercise) (warnings content.Problems) {
-	text, _ := fs.ReadFile(coursefs.Dir(e.Dir), filepath.Base(e.File())) // the exercise has loaded
-	for _, w := range courseyaml.Warnings(text) {
-		warnings = append(warnings, content.Problem{File: e.File(), Line: w.Line, Text: w.Text})
-	}
-	return warnings
-}
-
-// WarnOfTasks reports what a site would say about the tasks. It fails nothing, because `play` needs no site.
-func WarnOfTasks(out io.Writer, all []*exercises.Exercise) {
+// checkTexts refuses the tasks and explanations that a site would refuse.
+func checkTexts(all []*exercises.Exercise) (problems error) {
 	for _, e := range all {
-		if !IsBuiltIn(e) {
-			console.Warn(out, slices.Concat(ignoredInExercise(e.Dir), undecodedFiles(e), yamlWarnings(e)))
-		}
-		if e.Kind == exercises.Incident { // most of its task is built in
-			continue
-		}
-		file := filepath.Join(e.Dir, "task.md")
-		page, err := content.Markdown(file, []byte(e.Task))
-		if err != nil {
-			fmt.Fprintln(out, "warning: serve and site will refuse this task:", err)
-		} else {
-			console.Warn(out, page.Warnings(file))
-		}
+		_, err := build.Variants(e)
+		problems = errors.Join(problems, err)
 	}
+	return problems
 }

@@ -1,10 +1,8 @@
 package course
 
 import (
-	"errors"
 	"fmt"
 	"io/fs"
-	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -38,6 +36,9 @@ func LoadExercises(folders []string) ([]*exercises.Exercise, error) {
 // LoadFolder reads an exercise, a folder of exercises, or an instructor's
 // folder, which has one of that name.
 func LoadFolder(folder string) ([]*exercises.Exercise, error) {
+	if err := coursefs.CheckDir(folder); err != nil {
+		return nil, err
+	}
 	absolute, err := filepath.Abs(folder)
 	if err != nil {
 		return nil, err
@@ -47,19 +48,13 @@ func LoadFolder(folder string) ([]*exercises.Exercise, error) {
 		one, err := parent.LoadOne(filepath.Base(absolute))
 		return []*exercises.Exercise{one}, err
 	}
-	info, err := os.Stat(absolute)
-	if err != nil {
-		return nil, err
-	}
-	if !info.IsDir() {
-		return nil, fmt.Errorf("%s is a file; expected the directory of an exercise", folder)
-	}
-	if at := below(folder, "exercises"); at != "" {
+	if at := below(folder, exercisesDir); at != "" {
+		if err := checkLayout(folder); err != nil {
+			return nil, err
+		}
 		folder = at
 	}
-	files := coursefs.Dir(folder)
-	many, err := exercises.Load(exercises.Folder{FS: files, Name: folder})
-	err = errors.Join(err, coursefs.CheckNames(files, folder, "exercise.yaml"))
+	many, err := exercises.Load(exercises.Folder{FS: coursefs.Dir(folder), Name: folder})
 	if err == nil && len(many) == 0 {
 		err = fmt.Errorf("%s: no exercise.yaml found in this directory or its direct subdirectories", folder)
 	}
@@ -69,7 +64,7 @@ func LoadFolder(folder string) ([]*exercises.Exercise, error) {
 // isExercise includes a directory with an exercise.yml, or with a misnamed file, which loading then reports.
 func isExercise(files fs.FS) bool {
 	const name = "exercise.yaml"
-	hasExercises := coursefs.Exists(files, "exercises") || coursefs.DirsWith(files, name) != nil
+	hasExercises := coursefs.Exists(files, exercisesDir) || coursefs.DirsWith(files, name) != nil
 	return coursefs.Exists(files, name) || !hasExercises && coursefs.Lookalikes(files, ".", name) != nil
 }
 
@@ -169,7 +164,11 @@ func ExercisesToCheck(folders []string) ([]*exercises.Exercise, error) {
 	if err := CheckLessonsExist(all); err != nil {
 		return nil, err
 	}
-	return playableCauses(all)
+	all, err := playableCauses(all)
+	if err != nil {
+		return nil, err
+	}
+	return all, checkTexts(all)
 }
 
 // SourceDir returns the directory of an exercise. For a built-in one, it is relative to the root of the repository.
@@ -180,9 +179,10 @@ func SourceDir(e *exercises.Exercise) string {
 	return e.Dir
 }
 
+// IsBuiltIn reports whether e is a built-in exercise, or a variant of one.
 func IsBuiltIn(e *exercises.Exercise) bool {
 	builtIn, _ := exercises.Find(e.ID)
-	return builtIn == e
+	return builtIn != nil && slices.Contains(builtIn.Variants, e)
 }
 
 // FindExercise gives the exercise of an id.
@@ -201,5 +201,5 @@ func FindExercise(id string, folders []string) (*exercises.Exercise, error) {
 	if e, err := findIncidents(id, all); e != nil || err != nil {
 		return e, err
 	}
-	return nil, fmt.Errorf("there is no exercise %q; expected one of:%s", id, names)
+	return nil, fmt.Errorf("there is no exercise %.80q; expected one of:%s", id, names)
 }

@@ -50,6 +50,10 @@ func readArchive(name string, data []byte, kinds ...string) (all []*workshop.Edi
 		return nil, err
 	}
 	var mistakes []string
+	whole := exercises.Folder{FS: coursefs.New(root, name), Name: name}
+	if err := whole.RefuseOutside(dirs, "each task is a directory that has "+definition); err != nil {
+		mistakes = strings.Split(err.Error(), "\n")
+	}
 	for _, dir := range dirs {
 		e, err := read(zipDir{root.archive, root.links, dir}, path.Join(name, readable.Text(dir)), kinds)
 		if all = append(all, e); err != nil {

@@ -39,6 +39,7 @@ func TestArchivesReadLikeDirectories(t *testing.T) {
 		"a link to a link":   taskWith("", solution, "->b.sh", "t/a/b.sh", "->c.sh", "t/a/c.sh", script),
 		"an unrelated link":  taskWith("", solution, script, "t/venv/bin/python", "->/usr/bin/python3"),
 		"a backup of a task": taskWith("", solution, script, "t/a.bak/exercise.yaml", "[", "t/a~/exercise.yaml", "["),
+		"a cycle of links":   taskWith("", solution, script, "t/a/self", "->."),
 		"an entry twice":     taskWith("", solution, script, solution, script),
 		"a backup by name":   taskWith("files: [{from: a.bak, to: ~/}]", solution, script, "t/a/a.bak", "x"),
 		"code page 437":      taskWith("files: [{from: ü.txt, to: ~/}]", solution, script, "t/a/\x81.txt", "x"),
@@ -56,6 +57,7 @@ func TestArchiveErrorsNameTheCause(t *testing.T) {
 	for want, data := range map[string][]byte{
 		"solution.sh: the symbolic link to ../../../s.sh leads out": taskWith("", solution, "->../../../s.sh"),
 		"t/b: the symbolic link to /home/b leads out":               taskWith("", solution, "a", "t/b", "->/home/b"),
+		"wrong/b.sh.txt: this is not read":                          taskWith("", solution, "a", "t/a/wrong", "->../w", "t/w/b.sh.txt", "a"),
 		"too many levels of symbolic links":                         taskWith("", solution, "->solution.sh"),
 		"links are not followed":                                    taskWith("files: [{from: l, to: a}]", "t/a/l", "->task.md"),
 		"is too large":                                              taskWith("", solution, "->big", "t/a/big", strings.Repeat("#", 70_000)),

@@ -76,8 +76,23 @@ func (z zipDir) Lstat(name string) (fs.FileInfo, error) {
 	return z.Stat(name)
 }
 
-// ReadLink completes [fs.ReadLinkFS]. No reader of a course needs a link's target.
-func (z zipDir) ReadLink(string) (string, error) { return "", errors.ErrUnsupported }
+func (z zipDir) ReadLink(name string) (string, error) {
+	link := z.links[path.Join(z.dir, norm.NFC.String(name))]
+	if link == nil {
+		return "", fs.ErrInvalid
+	}
+	return readLink(link)
+}
+
+func readLink(link *zip.File) (string, error) {
+	file, err := link.Open()
+	if err != nil {
+		return "", err
+	}
+	defer file.Close()
+	text, err := io.ReadAll(io.LimitReader(file, maxPathBytes))
+	return string(text), err
+}
 
 // resolve returns the path in the archive that a name leads to.
 func (z zipDir) resolve(name string) (string, error) {
@@ -103,19 +118,13 @@ func (z zipDir) resolve(name string) (string, error) {
 }
 
 func (z zipDir) target(link string) (string, error) {
-	file, err := z.links[link].Open()
+	text, err := readLink(z.links[link])
 	if err != nil {
 		return "", err
 	}
-	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(file, maxPathBytes))
-	if err != nil {
-		return "", err
-	}
-	target := path.Join(path.Dir(link), norm.NFC.String(string(text)))
-	if _, err := fs.Stat(z.archive, target); err != nil || path.IsAbs(string(text)) {
-		return "", fmt.Errorf("the symbolic link to %s leads out of the archive; copy the file instead",
-			readable.Text(string(text)))
+	target := path.Join(path.Dir(link), norm.NFC.String(text))
+	if _, err := fs.Stat(z.archive, target); err != nil || path.IsAbs(text) {
+		return "", fmt.Errorf("the symbolic link to %s leads out of the archive; copy the file instead", readable.Text(text))
 	}
 	return target, nil
 }

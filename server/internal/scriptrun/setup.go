@@ -36,7 +36,7 @@ func (p *Session) start(ctx context.Context, module *host.Module, options play.O
 	tracing.Wait()
 	inSetup = false
 
-	if traced := append(p.trace.Errors(), p.trace.Warnings()...); len(traced) > 0 { // these name the file and the line
+	if traced := p.trace.Failures(); len(traced) > 0 { // these name the file and the line
 		failures = traced
 	}
 	if err != nil || len(failures) == 0 {

@@ -173,8 +173,8 @@ func TestHostsWithOneFault(t *testing.T) {
 		{replace(lesson, "ABCDEFGH", "OLDBUILD"), Problem, lesson, "Pages are not those of the build"},
 		{replace("/sw.js", "self.manifest=", "self.manifest = "), Problem, "/sw.js", "The service worker is not"},
 		{replace("/sw.js", `"bytes":3}`, `"bytes":4}`), Problem, pack, "A pack cannot be read"},
-		{replace(lesson, "ada@example.org", "[email protected]"), Warning, lesson, "Pages differ from the build"},
-		{replace(lesson, "<p", "<script src=/badge></script><p"), Warning, lesson, "Pages differ from the build"},
+		{replace(lesson, "ada@example.org", "[email protected]"), Problem, lesson, "Pages differ from the build"},
+		{replace(lesson, "<p", "<script src=/badge></script><p"), Problem, lesson, "Pages differ from the build"},
 
 		{header(script, "Content-Type", "text/plain"), Problem, script, `Files have the media type "text/plain"`},
 		{header("/sw.js", "Content-Type", "text/html"), Problem, "/sw.js", `Files have the media type "text/html"`},
@@ -204,8 +204,8 @@ func TestHostsWithOneFault(t *testing.T) {
 		{all(status(script, 302), header(script, "Location", "/sub"+script)), Problem, script,
 			"Files could not be downloaded: too many redirects"},
 		{servePageFor("/no-such-page/", "/"), Warning, "", "The host returns 200 OK for a page that does not exist"},
-		{servePageFor("/lab", "/lab/"), Warning, "/lab", "The host serves a directory's page without"},
-		{func(h *host) { h.subpath = "/moved" }, Warning, "/404.html", "The 404 page was built for another subpath"},
+		{servePageFor("/lab", "/lab/"), Problem, "/lab", "The host serves a directory's page without"},
+		{func(h *host) { h.subpath = "/moved" }, Problem, "/404.html", "The 404 page was built for another subpath"},
 	} {
 		want := fmt.Sprintf("%s [%s] %s", test.severity, test.path, test.contains)
 		t.Run(want, func(t *testing.T) {

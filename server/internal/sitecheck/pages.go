@@ -54,9 +54,8 @@ func (c *checker) checkPage(file offline.File, page []byte, intact bool) {
 
 	if file.URL == notFoundPage && rootOf(page) != c.root.Path && rootOf(page) != c.root.EscapedPath() {
 		c.report.add(Finding{
-			Severity: Warning,
-			Text:     "The 404 page was built for another subpath, so its styles and links are broken.",
-			Fix:      "Build the site with --url " + strings.TrimSuffix(c.root.String(), "/") + ".",
+			Text: "The 404 page was built for another subpath, so its styles and links are broken.",
+			Fix:  "Build the site with --url " + strings.TrimSuffix(c.root.String(), "/") + ".",
 		}, file.URL)
 	}
 	switch {
@@ -82,8 +81,7 @@ func (c *checker) comparePage(path string, original, served []byte) {
 		}
 	}
 	c.report.add(Finding{
-		Severity: Warning,
-		Text:     "Pages differ from the build in more than comments. This does not affect the offline copy.",
+		Text: "Pages differ from the build in more than comments, so learners may see other text or run other scripts.",
 		Fix: "If the pages are outdated, upload them again and clear the host's cache. Otherwise the host adds scripts or " +
 			"hides email addresses, which you can turn off in its settings.",
 	}, path)
@@ -129,9 +127,8 @@ func (c *checker) checkRoutes(ctx context.Context) {
 	r, err := c.fetch(ctx, http.MethodGet, "/lab")
 	if err == nil && r.status == http.StatusOK && !strings.HasSuffix(r.url.Path, "/") && c.root.Path != "/" {
 		c.report.add(Finding{
-			Severity: Warning,
-			Text:     "The host serves a directory's page without the trailing slash, where its scripts do not load.",
-			Fix:      "Redirect such paths to the same path with a slash.",
+			Text: "The host serves a directory's page without the trailing slash, where its scripts do not load.",
+			Fix:  "Redirect such paths to the same path with a slash.",
 		}, "/lab")
 	}
 }

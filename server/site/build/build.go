@@ -48,12 +48,8 @@ func Site(options Options) (*Built, error) {
 	}
 	built := &Built{kit: b.Kit, earlier: b.Earlier, lessons: b.lessons, exercises: len(b.exercises), files: b.files}
 	built.packaged = b.packaged
-	for _, text := range b.texts {
-		built.imageWarnings = append(built.imageWarnings, text.page.ImageWarnings(text.file)...)
-		built.warnings = append(built.warnings, text.page.Warnings(text.file)...)
-	}
 	if b.ownTracks { // a test checks the built-in ones, which an instructor cannot fix
-		built.warnings = append(built.warnings, b.advice...)
+		built.advice = b.advice
 	}
 	return built, nil
 }
@@ -74,16 +70,12 @@ type Built struct {
 	exercises int
 	files     files
 
-	packaged      *Track
-	imageWarnings content.Problems
-	warnings      content.Problems
+	packaged *Track
+	advice   content.Problems
 }
 
-// Warnings lists the [content.Page.Warnings] of all pages, and advice on custom modules. They include [Built.ImageWarnings].
-func (b *Built) Warnings() content.Problems { return b.warnings }
-
-// ImageWarnings lists the images that pages do not show; see [content.Page.ImageWarnings].
-func (b *Built) ImageWarnings() content.Problems { return b.imageWarnings }
+// Advice lists where the length or the order of custom modules could be better. The site has them as they are written.
+func (b *Built) Advice() content.Problems { return b.advice }
 
 // Count gives how many lessons and exercises the site has.
 func (b *Built) Count() (lessons, exercises int) { return len(b.lessons), b.exercises }

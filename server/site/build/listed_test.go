@@ -13,7 +13,7 @@ func TestACourseSelectsLessons(t *testing.T) {
 	file := func(text string) *fstest.MapFile { return &fstest.MapFile{Data: []byte(text)} }
 	builtIn := fstest.MapFS{
 		"a/lesson.md": {}, "b/lesson.md": {}, "c/lesson.md": {},
-		tracksFile: file("[{id: ta, title: T, steps: [lesson: a]}, {id: tb, title: T, steps: [lesson: a, lesson: b]}, " +
+		content.TracksFile: file("[{id: ta, title: T, steps: [lesson: a]}, {id: tb, title: T, steps: [lesson: a, lesson: b]}, " +
 			"{id: grown, title: T, steps: [lesson: b, lesson: a], original: [lesson: a]}]"),
 	}
 	for _, test := range []struct {
@@ -33,7 +33,7 @@ func TestACourseSelectsLessons(t *testing.T) {
 	} {
 		own := fstest.MapFS{content.BrandFile: file(test.site)}
 		if test.tracks != "" {
-			own[tracksFile] = file(test.tracks)
+			own[content.TracksFile] = file(test.tracks)
 		}
 		b := &builder{}
 		b.Kit, b.Lessons = &Kit{}, []content.Folder{{FS: builtIn}, {FS: own, Name: "my", Own: true}}

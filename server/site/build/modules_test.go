@@ -54,7 +54,7 @@ func withTracks(t *testing.T, tracks string, own bool) *builder {
 	t.Helper()
 	b := &builder{}
 	b.Kit = &Kit{}
-	b.Lessons = []content.Folder{{FS: fstest.MapFS{tracksFile: {Data: []byte(tracks)}}, Own: own}}
+	b.Lessons = []content.Folder{{FS: fstest.MapFS{content.TracksFile: {Data: []byte(tracks)}}, Own: own}}
 	b.exercises = map[string]*exercise{}
 	var assumes []string
 	for _, id := range []string{"a", "b", "c"} {

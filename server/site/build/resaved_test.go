@@ -47,16 +47,3 @@ func TestResavedTracksAreReadAlike(t *testing.T) {
 		}
 	}
 }
-
-func TestUnrelatedYMLFilesAreIgnored(t *testing.T) {
-	const playbook = "- name: Install etcd\n  hosts: all\n  roles: [etcd]\n"
-	if tracks, err := tracksOf(resave.Files{"tracks.yml": playbook}); tracks != nil || err != nil {
-		t.Errorf("tracks.yml: got %v, %v", tracks, err)
-	}
-	for name, isRefused := range map[string]bool{"site.yml": false, "site.yaml": true} {
-		_, err := content.ReadBrand(content.Folder{FS: fstest.MapFS{name: {Data: []byte(playbook)}}})
-		if (err != nil) != isRefused {
-			t.Errorf("%s: got %v", name, err)
-		}
-	}
-}

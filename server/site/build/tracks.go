@@ -16,8 +16,6 @@ import (
 	"quorumlab/internal/courseyaml"
 )
 
-const tracksFile = "tracks.yaml"
-
 var trackID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)
 
 // Track is an ordered selection of lessons and exercises.
@@ -77,12 +75,9 @@ type tracksText struct {
 // them. The text is empty if none does.
 func findTracks(lessons []content.Folder) (tracksText, error) {
 	for _, dir := range slices.Backward(lessons) {
-		file := coursefs.YAML(dir.FS, tracksFile)
+		file := coursefs.YAML(dir.FS, content.TracksFile)
 		text, err := fs.ReadFile(dir.FS, file)
 		if errors.Is(err, fs.ErrNotExist) {
-			continue
-		}
-		if err == nil && file != tracksFile && courseyaml.IsUnrelated(text, true, "steps", "modules") {
 			continue
 		}
 		return tracksText{path.Join(dir.Name, file), text, dir.Own}, err

@@ -28,8 +28,9 @@ tests the built-in exercises. For the cause of an incident, check also tests tha
 the symptom appears, and tries doing nothing, restarting everything and destroying
 the data.
 
-A mistyped command in start or fault is an error, and any other command that fails
-there is a warning. Both name the file and the line.
+A command that fails in start or fault fails the check, unless it is written as
+"COMMAND || true" or "! COMMAND". Of a programming exercise, check runs only that
+setup; test its client with "quorumlab up --exercise".
 
 With --player, the lab runs in separate processes, for example in Node.js, which
 takes about half the time. With --keep, results are saved so that an interrupted
@@ -45,11 +46,8 @@ fails or crashes only sometimes.`,
   quorumlab exercise check --seeds 1 --attempt solution exercises/kill-the-leader
   quorumlab exercise check --seeds 200 --player 'node dist/player.js' --keep dist/prove-exercises.jsonl`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if c.Seeds < 1 || with.Jobs < 1 {
-				return fmt.Errorf("--seeds and --jobs: expected 1 or more, not %d", min(c.Seeds, with.Jobs))
-			}
-			if c.First < 1 {
-				return cli.ErrFirstSeed
+			if err := cli.CheckSeeds(c.First, c.Seeds, with.Jobs); err != nil {
+				return err
 			}
 			if err := checkPlayerFlags(with.Player, keep, confirm, reproduce); err != nil {
 				return err
@@ -58,7 +56,6 @@ fails or crashes only sometimes.`,
 			if err != nil {
 				return with.WithQuotingHint(err)
 			}
-			course.WarnOfTasks(cmd.ErrOrStderr(), all)
 			if err := attempts.Untested(all); err != nil && !c.Draft {
 				return fmt.Errorf("%w\nTo run the attempts that exist, add --draft", err)
 			}

@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/labsource"
@@ -65,8 +66,8 @@ func newExerciseCommand(source *labsource.Source) *cobra.Command {
 			"With --from, the exercise repeats a run in which you broke a cluster, ran\n" +
 			"`lab mark` and repaired it. The commands before the mark become its setup, and\n" +
 			"those after it its solution. What was false at the mark and true at the end\n" +
-			"becomes its goals. If the solution fails with some seed, or doing nothing passes,\n" +
-			"new still writes DIR, says why and exits with status 1.",
+			"becomes its goals. If the setup or the solution fails with some seed, or doing\n" +
+			"nothing passes, new still writes DIR, says why and exits with status 1.",
 		Example: "  quorumlab exercise new course/exercises/lose-a-disk --title 'Lose a disk'\n" +
 			"  quorumlab exercise check course/exercises/lose-a-disk\n" +
 			"  quorumlab exercise new course/exercises/our-outage --from run.json",
@@ -84,13 +85,18 @@ func newExerciseCommand(source *labsource.Source) *cobra.Command {
 				return fmt.Errorf("%s: the name must consist of lowercase letters, digits and hyphens, such as "+
 					"lose-a-disk", dir)
 			}
-			if _, err := os.Stat(dir); !errors.Is(err, fs.ErrNotExist) {
+			if _, err := os.Lstat(dir); err == nil {
 				return fmt.Errorf("%s already exists", dir)
+			} else if !errors.Is(err, fs.ErrNotExist) {
+				return fmt.Errorf("cannot create %s: %w", dir, errors.Unwrap(err))
 			}
 			if _, err := fs.Stat(exercises.Embedded(), id+"/exercise.yaml"); err == nil {
-				cmd.PrintErrf("warning: %s will replace the built-in exercise of that name; to keep both, rename it\n", dir)
+				cmd.PrintErrf("note: %s will replace the built-in exercise of that name; to keep both, rename it\n", dir)
 			}
-			if title == "" {
+			if char, at := readable.FindControl(title); at >= 0 {
+				return fmt.Errorf("--title: remove the control character %U", char)
+			}
+			if title = strings.TrimSpace(title); title == "" {
 				title = strings.ToUpper(id[:1]) + strings.ReplaceAll(id[1:], "-", " ")
 			}
 			if cmd.Flags().Changed("from") {

@@ -23,6 +23,9 @@ import (
 	"quorumlab/server/probe"
 )
 
+// maxAttempts bounds the memory, because all attempts are generated before the first one runs.
+const maxAttempts = 1_000_000
+
 type probing struct {
 	prober   probe.Prober
 	attempts int
@@ -48,28 +51,33 @@ results. In version 2 exercises, probe also damages unrelated data or undoes the
 repair after the solution. Both must fail.
 
 For each unexpected result, probe prints the smallest script that reproduces it.
-The exit status is 0 if there are none. Without arguments, probe tests the
-built-in exercises. The same seeds always generate the same attempts.`,
+The exit status is 0 if there are none, and the setup and the solution work with
+every seed. Without arguments, probe tests a sample of the built-in exercises.
+The same seeds always generate the same attempts.`,
 		Example: `  quorumlab exercise probe kill-the-leader
   quorumlab exercise probe --attempts 5000 --seeds 20 --player 'node dist/player.js'`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if p.seeds < 1 || p.attempts < 1 || with.Jobs < 1 {
-				return fmt.Errorf("--seeds, --attempts and --jobs: expected 1 or more, not %d", min(p.seeds, p.attempts, with.Jobs))
+			if err := cli.CheckSeeds(p.first, p.seeds, with.Jobs); err != nil {
+				return err
 			}
-			if p.first < 1 {
-				return cli.ErrFirstSeed
+			if p.attempts < 1 || p.attempts > maxAttempts {
+				return fmt.Errorf("--attempts: expected 1 to %d, not %d", maxAttempts, p.attempts)
 			}
-			all, err := exercisesToProbe(args)
+			p.out, p.progress = cmd.OutOrStdout(), cmd.ErrOrStderr()
+			all, err := exercisesToProbe(args, p.progress)
 			if err != nil {
+				return err
+			}
+			list := p.share(all)
+			if err := checkCoverage(list, all, len(args) == 0); err != nil {
 				return err
 			}
 			if err := with.Start(cmd.Context()); err != nil {
 				return err
 			}
 			defer with.Stop()
-			executor := &probeExecutor{executor: with.Executor, exercises: all, stderr: cmd.ErrOrStderr()}
-			p.prober.Executor, p.out, p.progress = executor, cmd.OutOrStdout(), executor
-			return p.run(cmd.Context(), all, with.Jobs)
+			p.prober.Executor, p.prober.Checkpoints = with.Executor, labsource.Startups()
+			return p.run(cmd.Context(), list, with.Jobs)
 		},
 	}
 	cmd.Flags().IntVar(&p.attempts, "attempts", 500, "total number of attempts across all exercises")
@@ -83,35 +91,68 @@ built-in exercises. The same seeds always generate the same attempts.`,
 	return cmd
 }
 
-// exercisesToProbe finds exercises by their names, or in folders.
-func exercisesToProbe(args []string) ([]*exercises.Exercise, error) {
+// exercisesToProbe finds exercises by their names, or in directories. It names on notes those that it leaves out.
+func exercisesToProbe(args []string, notes io.Writer) ([]*exercises.Exercise, error) {
 	if len(args) == 0 {
 		all, err := exercises.All()
 		return slices.DeleteFunc(slices.Clone(all), course.IsProgram), err
 	}
+	const unsupported = "probe does not support incidents or programming exercises"
 	var all []*exercises.Exercise
 	for _, arg := range args {
-		if exerciseID.MatchString(arg) {
-			one, err := course.FindExercise(arg, nil)
-			if err == nil {
-				all = append(all, one)
-				continue
-			}
-			if info, statErr := os.Stat(arg); statErr != nil || !info.IsDir() {
-				return nil, fmt.Errorf("%s is not a directory, and %w", arg, err)
-			}
-		}
-		some, err := course.LoadFolder(arg)
+		some, err := exercisesIn(arg)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, some...)
-	}
-	all = slices.DeleteFunc(all, func(e *exercises.Exercise) bool { return e.Kind == exercises.Incident || course.IsProgram(e) })
-	if len(all) == 0 {
-		return nil, errors.New("probe does not support incidents or programming exercises; use `quorumlab exercise check` or `up`")
+		var skipped []string
+		for _, e := range some {
+			if e.Kind == exercises.Incident || course.IsProgram(e) {
+				skipped = append(skipped, e.ID)
+			} else {
+				all = append(all, e)
+			}
+		}
+		if len(skipped) == len(some) {
+			return nil, fmt.Errorf("%s: %s; use `quorumlab exercise check` or `up`", arg, unsupported)
+		} else if len(skipped) > 0 {
+			fmt.Fprintf(notes, "note: skipping %s, because %s\n", strings.Join(skipped, ", "), unsupported)
+		}
 	}
 	return all, nil
+}
+
+// exercisesIn returns the built-in exercise that an argument names, or else those of its directory.
+func exercisesIn(arg string) ([]*exercises.Exercise, error) {
+	if exerciseID.MatchString(arg) {
+		one, err := course.FindExercise(arg, nil)
+		if err == nil {
+			return []*exercises.Exercise{one}, nil
+		}
+		if info, statErr := os.Stat(arg); statErr != nil || !info.IsDir() {
+			return nil, fmt.Errorf("%s is not a directory, and %w", arg, err)
+		}
+	}
+	return course.LoadFolder(arg)
+}
+
+// checkCoverage refuses a probe that would also succeed if an exercise passed no attempt at all. A sample of the
+// built-in exercises need not include each of them.
+func checkCoverage(list []*probe.Attempt, all []*exercises.Exercise, isSample bool) error {
+	covered := map[string]bool{}
+	for _, a := range list {
+		if a.Expect == probe.Passes {
+			covered[a.Exercise.ID] = true
+		}
+	}
+	if isSample && len(covered) > 0 {
+		return nil
+	}
+	for _, e := range all {
+		if !covered[e.ID] {
+			return fmt.Errorf("no attempt at %s must pass, so the probe would prove nothing; raise --attempts", e.ID)
+		}
+	}
+	return nil
 }
 
 // share gives each exercise and seed its part of the attempts. Those that differ only
@@ -127,12 +168,13 @@ func (p *probing) share(all []*exercises.Exercise) (list []*probe.Attempt) {
 	return list
 }
 
-func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) error {
-	p.warnOfFailingSolutions(ctx, all)
+func (p *probing) run(ctx context.Context, list []*probe.Attempt, jobs int) error {
+	err := p.checkSolutions(ctx, list, jobs)
 	if ctx.Err() != nil {
 		return errors.New("the probe was interrupted before its first mutation")
+	} else if err != nil {
+		return err
 	}
-	list := p.share(all)
 	next := make(chan *probe.Attempt)
 	found := make(chan *probe.Surprise)
 	var workers sync.WaitGroup
@@ -164,33 +206,47 @@ func (p *probing) run(ctx context.Context, all []*exercises.Exercise, jobs int) 
 	}
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
 		console.Count(len(list), "attempt"), expected(list), console.Count(surprises, "unexpected result"))
-	if !slices.ContainsFunc(list, func(a *probe.Attempt) bool { return a.Expect == probe.Passes }) {
-		fmt.Fprintln(p.progress, "warning: no mutation that must pass was tried; raise --attempts")
-	}
 	if surprises > 0 {
 		return &console.Failure{Text: "some attempts were graded incorrectly"}
 	}
 	return nil
 }
 
-// warnOfFailingSolutions tries an author's solutions first, because mutations of one that fails prove nothing.
-func (p *probing) warnOfFailingSolutions(ctx context.Context, all []*exercises.Exercise) {
-	for _, e := range all {
-		if course.IsBuiltIn(e) {
-			continue
+// checkSolutions runs an author's setups and solutions with the seeds of the attempts, because the mutations of one
+// that fails prove nothing. It returns the first failure in the order of the attempts.
+func (p *probing) checkSolutions(ctx context.Context, list []*probe.Attempt, jobs int) error {
+	starts := slices.CompactFunc(slices.Clone(list), func(a, b *probe.Attempt) bool {
+		return a.Exercise == b.Exercise && a.Seed == b.Seed
+	})
+	starts = slices.DeleteFunc(starts, func(a *probe.Attempt) bool { return course.IsBuiltIn(a.Exercise) })
+	for some := range slices.Chunk(starts, jobs) {
+		trials := make([]attempts.Trial, len(some))
+		var workers sync.WaitGroup
+		for i, a := range some {
+			trials[i].Seed = a.Seed
+			solution := attempts.Solution(a.Exercise)
+			workers.Go(func() { trials[i].Play(ctx, p.prober.Executor, &solution) })
 		}
-		variant, t := e.ForSeed(p.first), attempts.Trial{Seed: p.first}
-		slow := time.AfterFunc(console.ProgressEvery, func() { fmt.Fprintf(p.progress, "the solution of %s is still running\n", e.ID) })
-		t.Play(ctx, p.prober.Executor, &attempts.Attempt{Exercise: variant, Kind: attempts.Good, Script: variant.Solution})
+		slow := time.AfterFunc(console.ProgressEvery, func() {
+			fmt.Fprintf(p.progress, "the solution of %s is still running\n", some[0].Exercise.ID)
+		})
+		workers.Wait()
 		slow.Stop()
 		if ctx.Err() != nil {
-			return // the caller reports the interruption
+			return ctx.Err()
 		}
-		if t.Problem != "" {
-			fmt.Fprintf(p.progress, "warning: the solution of %s fails with seed %d: %s\n", e.ID, p.first, t.Problem)
-			fmt.Fprintln(p.progress, "  Its mutations prove nothing until `quorumlab exercise check` passes.")
+		for i, t := range trials {
+			if t.Problem == "" {
+				continue
+			}
+			for _, message := range t.Messages() {
+				fmt.Fprintln(p.progress, message)
+			}
+			fmt.Fprintf(p.out, "the solution of %s fails with seed %d: %s\n", some[i].Exercise.ID, t.Seed, t.Problem)
+			return &console.Failure{Text: "mutations prove nothing until `quorumlab exercise check` passes"}
 		}
 	}
+	return nil
 }
 
 // expectations are worded to follow both singular and plural subjects.

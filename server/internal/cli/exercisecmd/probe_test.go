@@ -14,6 +14,7 @@ import (
 	"quorumlab/server/internal/labsource"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
+	"quorumlab/server/probe"
 )
 
 // requiredText is an executor that passes the scripts that contain it. With "hang" or "fi", no script ends.
@@ -31,20 +32,16 @@ func (r requiredText) Play(_ context.Context, a *play.Attempt) (*play.Outcome, e
 func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 	e := &exercises.Exercise{ID: "x", Solution: "lab kill m1\nlab heal\n"}
 	e.Variants = []*exercises.Exercise{e}
-	warning := func(problem string) string {
-		return "warning: the solution of x fails with seed 1: " + problem +
-			"\n  Its mutations prove nothing until `quorumlab exercise check` passes.\n"
-	}
 	for required, want := range map[requiredText]string{
 		"lab heal": "  omitted: lab kill m1\n",
-		"lab wipe": warning("all steps pass, but the exercise fails: "),
-		"hang":     warning((&play.Stuck{Line: "lab heal"}).Error()),
-		"fi":       warning("ends in the middle of a command; look for an unclosed quote, block or here-document"),
+		"lab wipe": "the solution of x fails with seed 1: all steps pass, but the exercise fails",
+		"hang":     (&play.Stuck{Line: "lab heal"}).Error(),
+		"fi":       "ends in the middle of a command; look for an unclosed quote, block or here-document",
 	} {
 		var notes strings.Builder
-		p := probing{attempts: 40, seeds: 1, first: 1, out: io.Discard, progress: &notes}
+		p := probing{attempts: 40, seeds: 1, first: 1, out: &notes, progress: &notes}
 		p.prober.Executor = required
-		if err := p.run(t.Context(), []*exercises.Exercise{e}, 1); notes.String() != want {
+		if err := p.run(t.Context(), p.share([]*exercises.Exercise{e}), 1); err == nil || !strings.Contains(notes.String(), want) {
 			t.Errorf("%s: got %q and %v, want %q", required, &notes, err, want)
 		}
 	}
@@ -63,12 +60,12 @@ func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
 		t.Fatal(err)
 	}
 	for arg, want := range map[string]string{"cuorse": "is not a directory", dir + "/exercise.yaml": "is a file"} {
-		if _, err := exercisesToProbe([]string{arg}); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := exercisesToProbe([]string{arg}, io.Discard); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", arg, err, want)
 		}
 	}
 	for _, id := range []string{filepath.Base(dir), "put-and-get"} {
-		if all, err := exercisesToProbe([]string{id}); err != nil || len(all) != 1 || all[0].ID != id {
+		if all, err := exercisesToProbe([]string{id}, io.Discard); err != nil || len(all) != 1 || all[0].ID != id {
 			t.Errorf("%s: got %d exercises and %v", id, len(all), err)
 		}
 	}
@@ -91,7 +88,7 @@ func TestProbeNamesASlowSolution(t *testing.T) {
 		var notes strings.Builder
 		p := probing{first: 1, progress: &notes}
 		p.prober.Executor = endless{}
-		p.warnOfFailingSolutions(ctx, []*exercises.Exercise{e})
+		_ = p.checkSolutions(ctx, []*probe.Attempt{{Exercise: e, Seed: 1}}, 1) // the context ends it
 		synctest.Wait()
 		if notes.String() != "the solution of x is still running\n" {
 			t.Errorf("got %q", &notes)
@@ -107,7 +104,7 @@ func TestProbeSaysThatItWasInterrupted(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	interrupt()
 	p := &probing{attempts: 1, seeds: 1, first: 1}
-	if err := p.run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "interrupted before") {
+	if err := p.run(ctx, p.share([]*exercises.Exercise{e}), 1); err == nil || !strings.Contains(err.Error(), "interrupted before") {
 		t.Errorf("probe: got %v", err)
 	}
 }

@@ -2,9 +2,11 @@ package lessoncmd
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"runtime"
+	"slices"
 	"sync"
 
 	"github.com/spf13/cobra"
@@ -13,6 +15,7 @@ import (
 	"quorumlab/internal/hiddenerrors"
 	"quorumlab/internal/linktargets"
 	"quorumlab/server/host"
+	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/course"
 	"quorumlab/server/internal/labsource"
@@ -40,8 +43,8 @@ It also checks the links between lessons. Then it runs the shell blocks in a new
 simulation for each seed, and compares the output of each block with the text
 block that follows it.
 
-For your own lessons, in a directory named lessons, a missing part is only
-advice and does not fail the check, unless you add --strict.
+For your own lessons, in a directory named lessons, the rules of style are only
+advice unless you add --strict: the required parts, and commands that hide errors.
 
 DIR is a lesson directory or a directory of lessons. Without DIR, check tests the
 built-in lessons.`,
@@ -49,8 +52,11 @@ built-in lessons.`,
   quorumlab lesson check --seeds 20 content/quorum-table
   quorumlab lesson check --links`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if c.seeds < 1 {
-				return fmt.Errorf("--seeds: expected 1 or more, not %d", c.seeds)
+			if err := cli.CheckSeeds(1, c.seeds, c.jobs); err != nil {
+				return err
+			}
+			if c.links && slices.ContainsFunc([]string{"seeds", "jobs", "strict"}, cmd.Flags().Changed) {
+				return errors.New("--links only lists links, so it cannot be combined with --seeds, --jobs or --strict")
 			}
 			lessons, whole, err := course.LessonsToCheck(args)
 			if err != nil {
@@ -59,9 +65,6 @@ built-in lessons.`,
 			c.out, c.errs = cmd.OutOrStdout(), cmd.ErrOrStderr()
 			if c.links {
 				return c.listLinks(lessons)
-			}
-			for _, dir := range args {
-				console.Warn(c.out, course.IgnoredFiles(dir))
 			}
 			if c.module, err = source.Module(cmd.Context()); err != nil {
 				return err
@@ -98,7 +101,8 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 	failed := 0
 	for i, l := range lessons {
 		problems, advice := append(form[l.File], ran[i]...), content.Advice(l)
-		if c.strict {
+		advice = append(advice, hiddenerrors.Find(l.File, l.Code)...)
+		if c.strict || !l.Own {
 			problems, advice = append(advice, problems...), nil
 		}
 		failed += min(len(problems), 1)
@@ -111,11 +115,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 		if !l.Own && len(form[l.File]) > 0 {
 			fmt.Fprintln(c.errs, "note: to make the style rules only advice, move the lesson to COURSE/lessons/NAME")
 		}
-		console.Warn(c.out, l.Warnings(l.File))
-		console.Warn(c.out, hiddenerrors.Find(l.File, l.Code))
-		for _, problem := range advice {
-			fmt.Fprintln(c.out, "advice:", problem)
-		}
+		console.Advise(c.out, advice)
 	}
 	if failed > 0 {
 		return &console.Failure{Text: "some lessons failed the check"}

@@ -44,10 +44,10 @@ func newLessonCommand() *cobra.Command {
 				filepath.Join(dir, "lesson.md"), dir)
 			id, parent := filepath.Base(dir), filepath.Base(filepath.Dir(absolute))
 			if parent != course.OwnFolder && parent != "content" {
-				fmt.Fprintf(cmd.ErrOrStderr(), "warning: to serve this lesson, move it to COURSE/lessons/%s\n", id)
+				fmt.Fprintf(cmd.ErrOrStderr(), "note: to serve this lesson, move it to COURSE/lessons/%s\n", id)
 			}
 			if _, err := fs.Stat(content.Embedded(), id+"/lesson.md"); err == nil {
-				fmt.Fprintf(cmd.ErrOrStderr(), "warning: this lesson replaces the built-in lesson %s\n", id)
+				fmt.Fprintf(cmd.ErrOrStderr(), "note: this lesson replaces the built-in lesson %s\n", id)
 			}
 			return nil
 		},
@@ -60,7 +60,7 @@ func writeLesson(dir, title string) error {
 	if _, err := os.Lstat(dir); err == nil {
 		return fmt.Errorf("%s already exists", dir)
 	} else if !errors.Is(err, fs.ErrNotExist) {
-		return err
+		return fmt.Errorf("cannot create %s: %w", dir, errors.Unwrap(err))
 	}
 	id, file := filepath.Base(dir), filepath.Join(dir, "lesson.md")
 	if title == "" {
@@ -68,7 +68,7 @@ func writeLesson(dir, title string) error {
 	}
 	fields := strings.NewReplacer("TITLE", strconv.Quote(title), "ORDER", strconv.Itoa(nextOrder(filepath.Dir(dir))))
 	text := []byte(fields.Replace(lessonSkeleton))
-	if _, err := content.Read(id, file, text, true); err != nil { // an invalid ID
+	if _, err := content.Read(id, file, text, true); err != nil { // an invalid ID or title
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o777); err != nil {

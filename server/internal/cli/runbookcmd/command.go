@@ -2,9 +2,9 @@
 package runbookcmd
 
 import (
+	"errors"
 	"fmt"
 	"io"
-	"os"
 	"runtime"
 	"time"
 
@@ -18,9 +18,6 @@ import (
 	"quorumlab/server/runbook"
 )
 
-// maxRunbookSeeds bounds one call: more is more calls, with --first.
-const maxRunbookSeeds = 10_000
-
 func Command(source *labsource.Source) *cobra.Command {
 	var first uint64
 	var seeds, jobs int
@@ -33,18 +30,16 @@ A run passes if it completes every step (recovery), loses no acknowledged write,
 and keeps client operations under /clients/ linearizable (safety). The report also
 shows the time without a leader and the number of unanswered requests (cost).
 
-Without SCRIPT, runbook runs the solution of the exercise. For failed seeds, it
-prints the command that reproduces the failure.`,
+Without SCRIPT, runbook runs the solution of the exercise. A seed also fails if a
+command of the exercise's setup does. For failed seeds, runbook prints the command
+that reproduces the failure.`,
 		Example: `  quorumlab runbook runbook-replace mine.sh
   quorumlab runbook runbook-replace mine.sh --seeds 1000
   quorumlab play --exercise runbook-replace --seed 41 mine.sh`,
 		Args: cobra.RangeArgs(1, 2),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if seeds < 1 || seeds > maxRunbookSeeds {
-				return fmt.Errorf("--seeds %d: expected 1 to %d", seeds, maxRunbookSeeds)
-			}
-			if first < 1 {
-				return cli.ErrFirstSeed
+			if err := cli.CheckSeeds(first, seeds, jobs); err != nil {
+				return err
 			}
 			exercise, err := course.FindExercise(args[0], folders)
 			if err != nil {
@@ -63,10 +58,11 @@ prints the command that reproduces the failure.`,
 			}
 			begin := time.Now()
 			results := runbook.Seeds(cmd.Context(), module, exercise, script, first, seeds, jobs)
-			if err := cmd.Context().Err(); err != nil {
-				return err
+			if cmd.Context().Err() != nil {
+				return errors.New("interrupted; a lower --seeds makes the test shorter")
 			}
-			printRunbook(cmd.OutOrStdout(), exercise, results, args, time.Since(begin))
+			printRunbook(cmd.OutOrStdout(), exercise, results, args, folders)
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s in %.0f s\n", console.Count(len(results), "seed"), time.Since(begin).Seconds())
 			if runbook.Sum(results, exercise.Spec.Par).Holds < len(results) {
 				return &console.Failure{Text: "the script does not pass with every seed"}
 			}
@@ -102,13 +98,17 @@ func scriptOf(cmd *cobra.Command, _ *exercises.Exercise, args []string) (func(*e
 // shownFailures is how many seeds are told one by one.
 const shownFailures = 10
 
-func printRunbook(w io.Writer, e *exercises.Exercise, results []runbook.Result, args []string, took time.Duration) {
+func printRunbook(w io.Writer, e *exercises.Exercise, results []runbook.Result, args, folders []string) {
 	sum := runbook.Sum(results, e.Spec.Par)
 	fmt.Fprintf(w, "%s\n", sum)
 	fmt.Fprintf(w, "cost       time without a leader: median %.1f s, max %.1f s; unanswered requests: median %d, max %d\n",
 		float64(sum.MedianMs)/1000, float64(sum.WorstMs)/1000, sum.MedianFailed, sum.WorstFailed)
 	if sum.Holds > 0 {
 		fmt.Fprintf(w, "par        met by %d of %s\n", sum.WithinPar, console.Count(sum.Holds, "passing run"))
+	}
+	repeat := "quorumlab play"
+	for _, folder := range folders {
+		repeat += " --exercises " + console.ShellWord(folder)
 	}
 	shown := 0
 	for _, r := range results {
@@ -118,12 +118,11 @@ func printRunbook(w io.Writer, e *exercises.Exercise, results []runbook.Result, 
 		shown++
 		script := "SCRIPT"
 		if len(args) > 1 && args[1] != "-" {
-			script = args[1]
+			script = console.ShellWord(args[1])
 		}
-		fmt.Fprintf(w, "seed %-5d %s\n           quorumlab play --exercise %s --seed %d %s\n", r.Seed, r.Why, e.ID, r.Seed, script)
+		fmt.Fprintf(w, "seed %-5d %s\n           %s --exercise %s --seed %d %s\n", r.Seed, r.Why, repeat, e.ID, r.Seed, script)
 	}
 	if more := len(results) - sum.Holds - shown; more > 0 {
 		fmt.Fprintf(w, "           and %d more\n", more)
 	}
-	fmt.Fprintf(os.Stderr, "%s in %.0f s\n", console.Count(len(results), "seed"), took.Seconds())
 }

@@ -8,11 +8,11 @@ import (
 	"log/slog"
 	"net/http"
 	"net/url"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"quorumlab/internal/coursefs"
 	"quorumlab/server/dev"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/course"
@@ -30,11 +30,8 @@ func checkWatch(dir string, hasWorkshops bool) error {
 			"would reload your learners' pages, and a workshop keeps the version of an exercise that was added to it. " +
 			"Write with --watch, then restart without it to teach")
 	}
-	info, err := os.Stat(dir)
-	if err != nil {
+	if err := coursefs.CheckDir(dir); err != nil {
 		return fmt.Errorf("--content: %w", err)
-	} else if !info.IsDir() {
-		return fmt.Errorf("--content: %s is not a directory", dir)
 	}
 	return nil
 }
@@ -58,9 +55,6 @@ func WatchCourse(
 		Log:     func(format string, args ...any) { log.Info("watch", "result", fmt.Sprintf(format, args...)) },
 		Kit:     func() (*build.Kit, error) { return nil, nil }, // ownCourse.build uses the embedded one
 		Course: func(*build.Kit) (*build.Built, error) {
-			for _, problem := range course.IgnoredFiles(dir) {
-				log.Warn("custom course", "problem", problem.Error())
-			}
 			return buildPreview(ctx, setups, dir, public.String(), grade)
 		},
 	}

@@ -14,7 +14,7 @@ import (
 	"quorumlab/server/internal/scriptrun"
 )
 
-// setupChecker finds mistyped setup commands for `serve --watch`. It is not safe for concurrent use.
+// setupChecker finds failed setup commands for `serve --watch`. It is not safe for concurrent use.
 type setupChecker struct {
 	module  func() (*host.Module, error)
 	correct map[string]bool // setups that need not run again after other edits
@@ -47,8 +47,8 @@ func (c *setupChecker) check(ctx context.Context, own *course.Custom) (problems 
 		}
 		trace := authoring.Trace{Exercise: e}
 		scriptrun.TraceSetup(ctx, module, &trace, 1)
-		c.correct[string(setup)] = len(trace.Errors()) == 0
-		for _, text := range trace.Errors() {
+		c.correct[string(setup)] = len(trace.Failures()) == 0
+		for _, text := range trace.Failures() {
 			problems = errors.Join(problems, errors.New(text))
 		}
 	}

@@ -2,6 +2,7 @@
 package sitecmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
@@ -16,8 +17,8 @@ import (
 	"quorumlab/server/site/build"
 )
 
-// absoluteURL matches the addresses that are valid in a sitemap.
-var absoluteURL = regexp.MustCompile(`(?i)^https?://[^/\s]`)
+// absoluteURL matches the addresses that are valid in a sitemap, and to which a path can be appended.
+var absoluteURL = regexp.MustCompile(`(?i)^https?://[^/?#\pZ\pC][^?#\pZ\pC]*$`)
 
 func Command() *cobra.Command {
 	var out, dir, url, archive, track, module string
@@ -64,7 +65,8 @@ func Command() *cobra.Command {
 				return errors.New("--out is required: specify the output directory, or use --scorm for a SCORM package")
 			}
 			if url != "" && !absoluteURL.MatchString(url) {
-				return fmt.Errorf("--url: expected an address that starts with http:// or https://, not %q", url)
+				return fmt.Errorf("--url: expected an address that starts with http:// or https://, without spaces, ? or #, "+
+					"not %.200q", url)
 			}
 			if err := isNew(out); err != nil {
 				return err
@@ -84,7 +86,7 @@ func Command() *cobra.Command {
 			if err := built.Write(out); err != nil {
 				return err
 			}
-			console.Warn(cmd.ErrOrStderr(), append(course.IgnoredFiles(dir), built.Warnings()...))
+			console.Advise(cmd.ErrOrStderr(), built.Advice())
 			lessons, exercises := built.Count()
 			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s\n", out, console.Count(lessons, "lesson"), console.Count(exercises, "exercise"))
 			return nil
@@ -108,7 +110,7 @@ func isNew(folder string) error {
 	case errors.Is(err, os.ErrNotExist):
 		return nil
 	case err != nil:
-		return fmt.Errorf("--out: %w", err)
+		return fmt.Errorf("--out: cannot use %s: %w", folder, cmp.Or(errors.Unwrap(err), err))
 	case len(entries) > 0:
 		return fmt.Errorf("--out: %s is not empty; choose a new directory, or remove this one first", folder)
 	}

@@ -37,11 +37,7 @@ func writePackage(cmd *cobra.Command, file string, packaging build.Packaging, di
 	} else if err != nil {
 		return err
 	}
-	// An LMS sends none of our headers, so learners' browsers would load a remote image.
-	if problems := built.ImageWarnings(); len(problems) > 0 {
-		return fmt.Errorf("found errors in %s:\n%w", dir, problems)
-	}
-	console.Warn(cmd.ErrOrStderr(), append(course.IgnoredFiles(dir), built.Warnings()...))
+	console.Advise(cmd.ErrOrStderr(), built.Advice())
 	course := built.Package()
 	archive, err := scorm.Zip(built.Site(), course)
 	if err != nil {
