@@ -66,6 +66,9 @@ const (
 	KindPrivateKey    = "private-key"
 )
 
+// DamageKinds are the warnings about damage that no checksum reveals, because the member's own database had it.
+var DamageKinds = []string{KindIndex, KindMetaPage, KindMissingData}
+
 // WarningKinds lists every kind of warning, with its meaning. KindArchive is also a kind of problem.
 var WarningKinds = []struct{ Kind, Meaning string }{
 	{KindAlarm, "a NOSPACE or CORRUPT alarm, so writes are rejected"},
@@ -85,7 +88,8 @@ var WarningKinds = []struct{ Kind, Meaning string }{
 	{KindWAL, "the archive has WAL files, which are not replayed"},
 }
 
-// Strict is the result of `snapshot check --strict`. Its lists have kinds of findings, and are not nil.
+// Strict is the result of a check, from which the exit status, the JSON and the first section all follow. Its lists have
+// kinds of findings, and are not nil.
 type Strict struct {
 	Passed  bool     `json:"passed"`
 	Failed  []string `json:"failed"`  // every problem, and every warning that is not allowed
@@ -118,6 +122,11 @@ func appendOnce(list []string, item string) []string {
 
 // Readable reports whether all pages and records can be read. The checksum may still be wrong or absent.
 func (r *Report) Readable() bool { return r.Contents != nil && !r.has(KindRecords) }
+
+// Damage returns the warnings of [DamageKinds].
+func (r *Report) Damage() []Finding {
+	return slices.DeleteFunc(slices.Clone(r.Warnings), func(w Finding) bool { return !slices.Contains(DamageKinds, w.Kind) })
+}
 
 func (r *Report) has(kind string) bool {
 	return slices.ContainsFunc(r.Problems, func(f Finding) bool { return f.Kind == kind })

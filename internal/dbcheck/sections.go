@@ -25,9 +25,9 @@ type Column struct {
 	Number bool   `json:"number,omitempty"`
 }
 
-// Sections returns the report as text. The first section is the result.
-func (r *Report) Sections() []Section {
-	sections := []Section{r.result()}
+// Sections returns the report as text. The first section is the result, with the given kinds of warnings allowed.
+func (r *Report) Sections(allowed ...string) []Section {
+	sections := []Section{r.result(allowed)}
 	if lines := r.warningLines(false); len(lines) > 0 {
 		sections = append(sections, Section{Title: "Warnings", Level: "warning", Lines: lines})
 	}
@@ -50,13 +50,27 @@ func (r *Report) Sections() []Section {
 	return sections
 }
 
-func (r *Report) result() Section {
-	switch {
-	case r.Intact && r.Checksum == ChecksumValid:
-		return Section{Title: "Intact", Level: "ok", Lines: []string{"The checksum matches, and all pages and records are valid."}}
-	case r.Intact:
-		return Section{Title: "Intact", Level: "ok", Lines: []string{"All pages and records are valid."}}
+func (r *Report) result(allowed []string) Section {
+	if !r.Intact {
+		return r.problems()
 	}
+	s := Section{Title: "Passed", Level: "ok", Lines: []string{"All pages and records are valid."}}
+	if r.Checksum == ChecksumValid {
+		s.Lines[0] = "The checksum matches, and all pages and records are valid."
+	}
+	result := r.Strict(allowed)
+	if !result.Passed {
+		s.Title, s.Level = "Failed", "error"
+		s.Lines = slices.Insert(s.Lines, 0, "Warnings: "+strings.Join(result.Failed, ", ")+". Fix their causes, which are "+
+			"described below, or accept one with `quorumlab snapshot check --allow NAME`.")
+	}
+	if len(result.Allowed) > 0 {
+		s.Lines = append(s.Lines, "Allowed warnings: "+strings.Join(result.Allowed, ", ")+".")
+	}
+	return s
+}
+
+func (r *Report) problems() Section {
 	s := Section{Title: "Damaged", Level: "error"}
 	if r.has(KindNotDatabase) {
 		s.Title = "Not an etcd database"

@@ -36,12 +36,13 @@ test("a file survives the way through inputs and events", async () => {
 test("a snapshot is unpacked, and its report is that of `quorumlab snapshot check`", () => {
   for (const file of [snapshot, gzipSync(snapshot), gzipSync(tar({ "notes.txt": bytes, "etcd/a.db": snapshot }))]) {
     const binary = process.env.QUORUMLAB_BIN ?? "dist/quorumlab";
-    const { stdout } = spawnSync(binary, ["snapshot", "check", "-"], { input: file });
+    const { stdout, status } = spawnSync(binary, ["snapshot", "check", "-"], { input: file });
     const printed = String(stdout).replaceAll(/[\s`]+/g, " ");
     const outcome = check(file);
     assert.deepEqual(outcome.inputs, inputsOf(snapshot));
     const [title = "", ...rest] = textOf(outcome);
-    assert.match(title, /^Intact: (etcd\/a\.db in )?backup$/);
+    assert.match(title, status === 0 ? /^Passed: backup$/ : /^Failed: etcd\/a\.db in backup$/);
+    assert.equal(outcome.damaged, undefined);
     assert.ok(rest.length > 0);
     assert.deepEqual(
       rest.filter((text) => !printed.includes(text.replaceAll(/[\s`]+/g, " ").trim())),
@@ -57,6 +58,7 @@ test("the user chooses among several snapshots, and a wrong checksum does not pr
   assert.deepEqual([entries?.map(({ name }) => name), inputs], [["a.db", "b.db"], undefined]);
   const chosen = check(archive, "b.db");
   assert.deepEqual([textOf(chosen)[0], chosen.inputs], ["Damaged: b.db in backup", inputsOf(altered)]);
+  assert.equal(chosen.damaged, true);
 });
 
 test("every kind of compression is recognized and opened", async () => {

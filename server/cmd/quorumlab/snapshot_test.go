@@ -15,8 +15,8 @@ const kubernetesBackup = "../../../internal/dbcheck/testdata/kubernetes.db.gz"
 
 func TestSnapshotCheckReport(t *testing.T) {
 	out, _, err := quorumlab(t, "", "snapshot", "check", kubernetesBackup)
-	if err != nil {
-		t.Fatal(err)
+	if err == nil {
+		t.Error("a backup with readable Secrets passes")
 	}
 	golden.Check(t, "testdata/snapshot-check.txt", strings.Replace(out, kubernetesBackup, "kubernetes.db.gz", 1))
 }
@@ -27,12 +27,12 @@ func TestSnapshotCheckResults(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, test := range []struct{ stdin, result, kind string }{
-		{string(compressed), "Intact: standard input (gzip)\n", ""},
+		{string(compressed), "Passed: standard input (gzip)\n", ""},
 		{string(compressed[:5000]), "Damaged: standard input\n  The snapshot cannot be unpacked, because the archive is truncated", "archive"},
 		{string(testsnapshot.Zipped("b.db")), "Not an etcd database: standard input (b.db)\n", "not-a-database"},
 		{"", "Damaged: standard input\n  The file is empty.", "truncated"},
 	} {
-		out, _, err := quorumlab(t, test.stdin, "snapshot", "check", "-")
+		out, _, err := quorumlab(t, test.stdin, "snapshot", "check", "-", "--allow", "unencrypted-secrets")
 		if !strings.HasPrefix(out, test.result) || (err == nil) != (test.kind == "") {
 			t.Errorf("want %q: %v\n%s", test.result, err, out)
 		}
@@ -40,7 +40,7 @@ func TestSnapshotCheckResults(t *testing.T) {
 			Intact   bool
 			Problems []struct{ Kind string }
 		}
-		out, _, err = quorumlab(t, test.stdin, "snapshot", "check", "-", "--json")
+		out, _, err = quorumlab(t, test.stdin, "snapshot", "check", "-", "--allow", "unencrypted-secrets", "--json")
 		if json.Unmarshal([]byte(out), &report) != nil || report.Intact != (err == nil) || err != nil && report.Problems[0].Kind != test.kind {
 			t.Errorf("want %q: %v\n%s", test.kind, err, out)
 		}
@@ -54,7 +54,7 @@ func TestSnapshotCheckRefusals(t *testing.T) {
 		"its file member/snap/db":       {"."},
 		"compressed with xz":            {"../../../internal/unpack/testdata/b.db.xz"},
 		"the names are alarm, archive,": {"-", "--strict", "--allow", "alarms"},
-		"--allow requires --strict":     {"-", "--allow", "alarm"},
+		"used with --strict=false":      {"-", "--strict=false", "--allow", "alarm"},
 		"select one with --entry NAME":  {"-"},
 	} {
 		out, _, err := quorumlab(t, string(testsnapshot.Zipped("a", "b")), append([]string{"snapshot", "check"}, args...)...)

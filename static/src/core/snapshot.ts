@@ -30,6 +30,8 @@ export interface Outcome {
   readonly entries?: readonly Entry[];
   /** The unpacked snapshot as the inputs of tick 0, if the lab can open it. */
   readonly inputs?: readonly StampedInput[];
+  /** Its keys or values may be wrong, so it opens only if the user agrees. */
+  readonly damaged?: boolean;
   /** The version of etcd that the snapshot needs, unless that is the default. */
   readonly etcd?: string;
   /** Why the file was not checked. There are still `inputs` if it is not an archive. */

@@ -20,5 +20,5 @@ export async function chooseSnapshot(page: Page, buffer: Buffer): Promise<void> 
 /** Opens a compressed snapshot and waits for its report, which needs the Worker and tools.wasm. */
 export async function checkSnapshot(page: Page): Promise<void> {
   await chooseSnapshot(page, readFileSync("wasm/testdata/recordings/3-import.db.gz"));
-  await page.getByRole("heading", { name: "Intact: backup.db" }).waitFor();
+  await page.getByRole("heading", { name: "Passed: backup.db" }).waitFor();
 }

@@ -41,7 +41,7 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
 
   await chooseSnapshot(page, deflateSync(tar({ "old.db": file.subarray(0, 10_000), "etcd/new.db": file })));
   await button("etcd/new.db").click();
-  await page.getByRole("dialog").getByRole("heading", { name: "Intact: etcd/new.db in backup.db" }).waitFor();
+  await page.getByRole("dialog").getByRole("heading", { name: "Failed: etcd/new.db in backup.db" }).waitFor();
   await page.getByRole("dialog").getByText("also has a truncated snapshot: old.db").waitFor();
   assert.deepEqual(await visit.inBothThemes(), []);
   await button("Open the snapshot").click();

@@ -27,6 +27,7 @@ type outcome struct {
 	Report   []dbcheck.Section `json:"report,omitempty"`
 	Entries  []entry           `json:"entries,omitempty"`
 	Readable bool              `json:"readable"`
+	Damaged  bool              `json:"damaged,omitempty"`
 	Etcd     string            `json:"etcd,omitempty"` // the setting of the world that can run the snapshot
 	Failure  string            `json:"failure,omitempty"`
 }
@@ -89,7 +90,8 @@ func (r snapshotRequest) check(file io.ReaderAt, store snapshotStore, progress p
 		name = found.Entry + " in " + name
 	}
 	sections[0].Title += ": " + name
-	return outcome{Report: sections, Readable: report.Readable(), Etcd: report.NeedsEtcd().Setting()}, nil
+	damaged := !report.Intact || len(report.Damage()) > 0
+	return outcome{Report: sections, Readable: report.Readable(), Damaged: damaged, Etcd: report.NeedsEtcd().Setting()}, nil
 }
 
 func (r snapshotRequest) refused(why *unpack.Error) (result outcome) {

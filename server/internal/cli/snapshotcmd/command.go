@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -19,6 +18,7 @@ import (
 	"quorumlab/server/internal/backupfile"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
+	"quorumlab/server/internal/strict"
 )
 
 func Command() *cobra.Command {
@@ -40,14 +40,14 @@ func snapshotCheckCommand() *cobra.Command {
 	unchecked := func(cmd *cobra.Command, file string, err error) error {
 		if asJSON {
 			checked := checkedBackup{File: file, Report: dbcheck.Unchecked(err)}
-			checked.Result = gate.apply(checked.Report)
+			checked.Result = checked.Strict(nil)
 			_ = checked.print(cmd.OutOrStdout(), true) // err matters more
 		}
 		return err
 	}
 	cmd := &cobra.Command{
 		Use:   "check FILE",
-		Short: "Check that a snapshot is intact, and show what it contains",
+		Short: "Check that a snapshot is intact and safe, and show what it contains",
 		Long: `Checks the checksum, pages and records of an etcd snapshot without restoring it.
 Shows its revision, members and alarms, what takes the space, and whether
 Kubernetes Secrets are unencrypted. It prints key prefixes, but no values.
@@ -56,23 +56,20 @@ FILE is a snapshot or a copy of member/snap/db: plain, compressed with gzip,
 zstd, or Gardener's zlib or lzw, or in a tar or zip file. Use - for standard
 input. An archive or a pipe needs space for a private temporary copy in $TMPDIR.
 
-The exit status is 0 if the snapshot is intact, even with warnings, and 1 if it
-is damaged or could not be checked, in which case --json prints "intact": false.
+The exit status is 0 if the snapshot passes. It is 1 if the snapshot is damaged,
+could not be checked, or has a warning: anything that would stop a restore or
+expose a Secret. The first line of the report, and strict.passed in the JSON,
+say the same. --allow accepts a warning by its name:
 
-With --strict, the status is also 1 for any warning: anything that would stop a
-restore or expose a Secret. --allow accepts a warning by its name:
-
-` + warningHelp(),
-		Example: `  quorumlab snapshot check backup.db
-
-  # Check one of several snapshots in an archive
-  quorumlab snapshot check backups.tar.gz --entry monday.db
-
-  # Fail a backup job if etcd could not use the snapshot, or if it exposes a Secret
-  quorumlab snapshot check backup.db --strict
+` + strict.Help(dbcheck.WarningKinds),
+		Example: `  # Fail a backup job if etcd could not use the snapshot, or if it exposes a Secret
+  quorumlab snapshot check backup.db
 
   # The same for a cluster that has a larger quota, and does not encrypt Secrets
-  quorumlab snapshot check backup.db --strict --allow quota,unencrypted-secrets`,
+  quorumlab snapshot check backup.db --allow quota,unencrypted-secrets
+
+  # Check one of several snapshots in an archive
+  quorumlab snapshot check backups.tar.gz --entry monday.db`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return unchecked(cmd, "", fmt.Errorf("expected one FILE, or - for standard input, but got %s",
@@ -81,7 +78,7 @@ restore or expose a Secret. --allow accepts a warning by its name:
 			return nil
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := gate.validate(); err != nil {
+			if err := gate.resolve(); err != nil {
 				return unchecked(cmd, "", err)
 			}
 			opener := backupfile.NewOpener(args[0], entry, "--entry", dbcheck.MaxBytes)
@@ -93,11 +90,14 @@ restore or expose a Secret. --allow accepts a warning by its name:
 			} else if err != nil {
 				return unchecked(cmd, checked.File, err)
 			}
-			checked.Result = gate.apply(checked.Report)
+			checked.Result = checked.Strict(gate.allowed)
 			if err := checked.print(cmd.OutOrStdout(), asJSON); err != nil {
 				return err
 			}
-			return checked.failure()
+			if !checked.Result.Passed {
+				return &console.Failure{Text: "the snapshot fails because of: " + strings.Join(checked.Result.Failed, ", ")}
+			}
+			return nil
 		},
 	}
 	cmd.Flags().StringVar(&entry, "entry", "", "check the snapshot with this `NAME` in an archive that has several")
@@ -108,22 +108,11 @@ restore or expose a Secret. --allow accepts a warning by its name:
 
 // checkedBackup is the output of `snapshot check --json`.
 type checkedBackup struct {
-	File    string          `json:"file"`
-	Archive string          `json:"archive,omitempty"`
-	Entry   string          `json:"entry,omitempty"`
-	Result  *dbcheck.Strict `json:"strict,omitempty"`
+	File    string         `json:"file"`
+	Archive string         `json:"archive,omitempty"`
+	Entry   string         `json:"entry,omitempty"`
+	Result  dbcheck.Strict `json:"strict"`
 	*dbcheck.Report
-}
-
-// failure returns the reason for the exit status 1, or nil.
-func (c checkedBackup) failure() error {
-	switch {
-	case !c.Intact:
-		return &console.Failure{Text: "the snapshot is not intact"}
-	case c.Result != nil && !c.Result.Passed:
-		return &console.Failure{Text: "the snapshot fails --strict because of: " + strings.Join(c.Result.Failed, ", ")}
-	}
-	return nil
 }
 
 func checkBackup(ctx context.Context, opener backupfile.Opener) (checkedBackup, error) {
@@ -156,13 +145,10 @@ func (c checkedBackup) print(out io.Writer, asJSON bool) error {
 	if asJSON {
 		return plainjson.Write(out, c, plainjson.Indented)
 	}
-	sections := c.Sections()
+	sections := c.Sections(c.Result.Allowed...)
 	sections[0].Title += ": " + c.File
 	if inside := cmp.Or(c.Entry, c.Archive); inside != "" {
 		sections[0].Title += " (" + inside + ")"
-	}
-	if c.Result != nil && c.Intact {
-		sections = slices.Insert(sections, 0, strictSection(*c.Result))
 	}
 	var texts []string
 	for _, s := range sections {

@@ -48,11 +48,7 @@ func run(file []byte, flags ...string) (string, error) {
 	return out.String(), err
 }
 
-// TestGateOfTheHelp takes its flags from the example for a backup job.
-func TestGateOfTheHelp(t *testing.T) {
-	_, example, _ := strings.Cut(snapshotCheckCommand().Example, "# Fail a backup job")
-	gate := strings.Fields(strings.Split(example, "\n")[1])[len([]string{"quorumlab", "snapshot", "check", "FILE"}):]
-
+func TestEveryFormOfTheReportAgreesWithTheExitStatus(t *testing.T) {
 	const encrypted = "k8s:enc:aescbc:v1:key1:0123456789abcdef"
 	good := secretWith(snapfile.Meta{}, encrypted)
 	padding := make([]byte, 64<<10-len(good))
@@ -70,24 +66,31 @@ func TestGateOfTheHelp(t *testing.T) {
 		"failed backup":    {zipped(good, "snapshots/etcd-snapshot-cp1-1790043200", "\x00\x00"), "archive"},
 		"WAL":              {zipped(good, "member/wal/0.wal", "\x00/registry/secrets/shop/db\x12\x02pw"), "wal,unencrypted-secrets"},
 	} {
-		if out, err := run(test.file, "--json"); err != nil || strings.Contains(out, `"strict"`) {
-			t.Errorf("%s without --strict: %v\n%s", name, err, out)
-		}
-		passes := test.warnings == ""
-		if out, err := run(test.file, gate...); (err == nil) != passes || strings.HasPrefix(out, "Passed") != passes {
-			t.Errorf("%s: %v\n%s", name, err, out)
-		}
-		var report struct {
-			Intact bool
-			Strict dbcheck.Strict
-		}
-		out, err := run(test.file, "--strict", "--json", "--allow", "quota")
-		if json.Unmarshal([]byte(out), &report) != nil || !report.Intact || (err == nil) != passes ||
-			report.Strict.Passed != passes || strings.Join(report.Strict.Failed, ",") != test.warnings {
-			t.Errorf("%s with another warning allowed: %v\n%s", name, err, out)
-		}
-		if out, err := run(test.file, "--strict", "--allow", test.warnings); err != nil {
-			t.Errorf("%s with its warnings allowed: %v\n%s", name, err, out)
+		for _, c := range []struct {
+			flags  []string
+			failed string
+		}{
+			{nil, test.warnings},
+			{[]string{"--strict", "--allow", "quota"}, test.warnings},
+			{[]string{"--allow", test.warnings}, ""},
+			{[]string{"--strict=false"}, ""},
+		} {
+			passes, title := c.failed == "", "Failed: "
+			if passes {
+				title = "Passed: "
+			}
+			if out, err := run(test.file, c.flags...); (err == nil) != passes || !strings.HasPrefix(out, title) {
+				t.Errorf("%s with %q: %v\n%s", name, c.flags, err, out)
+			}
+			var report struct {
+				Intact bool
+				Strict dbcheck.Strict
+			}
+			out, err := run(test.file, append(c.flags, "--json")...)
+			if json.Unmarshal([]byte(out), &report) != nil || !report.Intact || (err == nil) != passes ||
+				report.Strict.Passed != passes || strings.Join(report.Strict.Failed, ",") != c.failed {
+				t.Errorf("%s with %q and --json: %v\n%s", name, c.flags, err, out)
+			}
 		}
 	}
 }
@@ -100,8 +103,8 @@ func TestDamageCannotBeAllowed(t *testing.T) {
 		all = append(all, w.Kind)
 	}
 	for _, file := range [][]byte{slices.Concat(changed, make([]byte, 64<<10-len(good))), zipped(good, "a", "b")[:100]} {
-		if _, err := run(file); err == nil {
-			t.Error("it passes without --strict")
+		if _, err := run(file, "--strict=false"); err == nil {
+			t.Error("it passes with --strict=false")
 		}
 		if out, err := run(file, "--strict", "--json", "--allow", strings.Join(all, ",")); err == nil ||
 			!strings.Contains(out, `"passed": false`) {

@@ -32,7 +32,7 @@ export async function openSnapshot(lab: Lab, file: Blob, entry = ""): Promise<vo
   if (file.size === 0) {
     return tell(text.refused, text.empty);
   }
-  const { entries, inputs, etcd, failure, report = [] } = await check(importer, file, entry);
+  const { entries, inputs, damaged, etcd, failure, report = [] } = await check(importer, file, entry);
   const again = (name: string): void => void openSnapshot(lab, file, name);
   if (entries !== undefined) {
     const choose = (name: string): void => {
@@ -60,8 +60,11 @@ export async function openSnapshot(lab: Lab, file: Blob, entry = ""): Promise<vo
     opened = { piece: pieceOf(inputs[0]), report: sections };
     importer.open(runOf(lab.labs.today.sha256, inputs, etcd));
   };
-  if (lab.journal.length > 0) {
-    show(text.replaceTitle, [element("p", "dialog-text", text.replace), body], [[text.replaceYes, open]]);
+  const replaces = element("p", "dialog-text", text.replace);
+  if (damaged) {
+    show(text.damagedTitle, [replaces, body], [[text.damagedYes, open]]);
+  } else if (lab.journal.length > 0) {
+    show(text.replaceTitle, [replaces, body], [[text.replaceYes, open]]);
   } else {
     open();
   }

@@ -24,6 +24,8 @@ export const text = inLocale({
   replaceTitle: "Start a new cluster?",
   replace: "The snapshot opens in a new three-member cluster, in place of the current run.",
   replaceYes: "Open the snapshot",
+  damagedTitle: "Open a damaged snapshot?",
+  damagedYes: "Open it anyway",
   opening: "Opening the snapshot",
   phases: { downloading: "Downloading the check…", reading: "Reading the file…", checking: "Checking the snapshot…" },
   loading: "Loading the snapshot…",
