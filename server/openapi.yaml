@@ -629,6 +629,7 @@ components:
           properties:
             server: { type: string }
             peer: { type: string }
+        secret: { type: string, pattern: "^[0-9a-f]{64}$", description: "Replaces the seed as the source of keys and tokens, in a session of `quorumlab up`." }
         data: { enum: ["", kubernetes] }
         topology: { enum: ["", kubeadm, stacked, external, bare] }
         workers: { type: integer, minimum: 0, maximum: 4 }

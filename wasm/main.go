@@ -49,6 +49,7 @@ func boot(n uint32) uint32 {
 	var config recording.World
 	err := json.Unmarshal(in[:n], &config)
 	if err == nil {
+		useSecret(config.Secret)
 		world, err = lab.New(config, send)
 	}
 	if err != nil {

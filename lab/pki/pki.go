@@ -26,7 +26,7 @@ type File struct {
 
 // Make makes the files of a world at a time, for machines with these addresses
 // and names. All keys are ECDSA P-256. Their randomness is crypto/rand's, in a
-// world that of its seed.
+// world that of its seed or its secret.
 func Make(now time.Time, addresses, names []string) ([]File, error) {
 	m := &maker{addresses: addresses, names: names, life: lives(now)}
 	ca, other := m.authority("ca", "lab-ca"), m.authority("other-ca", "other-ca")

@@ -7,6 +7,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"time"
@@ -49,6 +50,10 @@ type World struct {
 	// TLS makes members speak TLS with each other and with clients; so do
 	// machines whose URLs begin with https.
 	TLS *TLS `json:"tls,omitempty"`
+
+	// Secret is 64 hex digits that replace the seed as the source of keys, tokens and TLS handshakes. Real clients need
+	// it, because anyone could derive those from a seed. It must appear in no event and no error.
+	Secret string `json:"secret,omitempty"`
 
 	// Data names what the key space holds at first: nothing, or "kubernetes",
 	// the keys below /registry of a small cluster (package lab/registry).
@@ -213,6 +218,8 @@ func (w *World) Check() error {
 	switch {
 	case w.Shell != "" && w.Shell != Workstation && !w.isMachine(w.Shell):
 		return fmt.Errorf("world.shell: expected workstation or one of %s to %s, not %q", w.Machine(1).Name, w.Machine(w.MachineCount()).Name, w.Shell)
+	case w.Secret != "" && !isHex(w.Secret, 64):
+		return errors.New("world.secret: expected 64 hex digits")
 	case w.LatencyMicros < 0 || w.LatencyMicros > 10_000_000:
 		return fmt.Errorf("world.latencyMicros: %d is not between 0 and 10000000", w.LatencyMicros)
 	case w.FsyncMicros < 0 || w.FsyncMicros > 60_000_000:

@@ -1,6 +1,7 @@
 package up
 
 import (
+	"crypto/subtle"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -29,15 +30,19 @@ type page struct {
 	run     string // tells this session from an earlier one on the same port
 }
 
-// Page returns the handler of the base port. site serves the lab's static files.
-func (s *Session) Page(site http.Handler) http.Handler {
+// Page returns the handler of the base port. site serves the lab's static files. Everything about the session is under
+// /up/, and needs the token in its query, because every user of the machine can reach the port. A cookie would not do:
+// browsers also send it to the other ports of 127.0.0.1.
+func (s *Session) Page(site http.Handler, token string) http.Handler {
 	p := &page{session: s, run: strconv.FormatInt(time.Now().UnixNano(), 36)}
 	mux := http.NewServeMux()
 	mux.Handle("/", site)
 	mux.Handle("GET /{$}", http.RedirectHandler("/live/?up=1", http.StatusFound))
-	mux.HandleFunc("GET /up/stream.json", p.stream)
-	mux.HandleFunc("POST /up/input.json", p.input)
-	mux.HandleFunc("GET /up/events.jsonl", p.events)
+	private := http.NewServeMux()
+	private.HandleFunc("GET /up/stream.json", p.stream)
+	private.HandleFunc("POST /up/input.json", p.input)
+	private.HandleFunc("GET /up/events.jsonl", p.events)
+	mux.Handle("/up/", requireToken(token, private))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch {
 		case !isLocal(r):
@@ -49,6 +54,18 @@ func (s *Session) Page(site http.Handler) http.Handler {
 		default:
 			mux.ServeHTTP(w, r)
 		}
+	})
+}
+
+func requireToken(token string, next http.Handler) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if subtle.ConstantTimeCompare([]byte(r.URL.Query().Get("token")), []byte(token)) != 1 {
+			reply(w, http.StatusUnauthorized, map[string]string{
+				"message": "The token is missing or wrong. It is in the link that quorumlab up printed.",
+			})
+			return
+		}
+		next.ServeHTTP(w, r)
 	})
 }
 

@@ -15,7 +15,7 @@ const pageURL = "http://127.0.0.1:23790"
 // idlePage returns the page of a session that has no simulation.
 func idlePage() (*Session, http.Handler) {
 	s := &Session{log: newRecorder(recording.Recording{}, func(string) {})}
-	return s, s.Page(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}))
+	return s, s.Page(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}), "right")
 }
 
 func TestPageRefusesOtherOrigins(t *testing.T) {
@@ -40,11 +40,25 @@ func TestPageRefusesOtherOrigins(t *testing.T) {
 		{"a form", "POST /up/input.json", "", "cross-site", "document", 403},
 	} {
 		method, path, _ := strings.Cut(c.request, " ")
-		r := httptest.NewRequest(method, pageURL+path, strings.NewReader(`{"type":"eof"}`))
+		r := httptest.NewRequest(method, pageURL+path+"?token=right", strings.NewReader(`{"type":"eof"}`))
 		r.Header = http.Header{"Origin": {c.origin}, "Sec-Fetch-Site": {c.site}, "Sec-Fetch-Dest": {c.dest}}
 		w := httptest.NewRecorder()
 		if page.ServeHTTP(w, r); w.Code != c.want {
 			t.Errorf("%s: status %d, want %d", c.name, w.Code, c.want)
+		}
+	}
+}
+
+func TestTheSessionNeedsTheToken(t *testing.T) {
+	s, page := idlePage()
+	for _, request := range []string{"GET /up/stream.json", "GET /up/events.jsonl", "POST /up/input.json"} {
+		for _, query := range []string{"", "?token=", "?token=righ", "?token=wrong"} {
+			method, path, _ := strings.Cut(request, " ")
+			w := httptest.NewRecorder()
+			page.ServeHTTP(w, httptest.NewRequest(method, pageURL+path+query, strings.NewReader(`{"type":"eof"}`)))
+			if w.Code != http.StatusUnauthorized || len(s.pending) > 0 {
+				t.Errorf("%s%s: status %d, and %d inputs", request, query, w.Code, len(s.pending))
+			}
 		}
 	}
 }
@@ -70,7 +84,7 @@ func TestPageGetsInputsOrRecentEvents(t *testing.T) {
 			s.log.input(make([]byte, recording.MaxBytes))
 		}
 		w := httptest.NewRecorder()
-		page.ServeHTTP(w, httptest.NewRequest(http.MethodGet, pageURL+"/up/stream.json?"+c.query, nil))
+		page.ServeHTTP(w, httptest.NewRequest(http.MethodGet, pageURL+"/up/stream.json?token=right&"+c.query, nil))
 		if body := w.Body.String(); strings.Contains(body, "eof") != c.inputs || strings.Contains(body, `"recent"`) != c.recent {
 			t.Errorf("%s: the frame is %s", c.name, body)
 		}

@@ -33,6 +33,8 @@ export interface World {
   readonly machines?: readonly Machine[];
   /** Members speak TLS; these are the certificates they show at first. */
   readonly tls?: { readonly server?: string; readonly peer?: string };
+  /** Replaces the seed as the source of keys and tokens, in a session of `quorumlab up`. */
+  readonly secret?: string;
   /** What the key space holds at first: nothing, or the keys below /registry of a small cluster. */
   readonly data?: "" | typeof KUBERNETES;
   /** The members are on machines as Kubernetes has them; it says how many there are. */
@@ -188,6 +190,7 @@ export function checkWorld(value: unknown): World {
     "snapshotCount",
     "machines",
     "tls",
+    "secret",
     "data",
     "topology",
     "workers",
@@ -209,6 +212,9 @@ export function checkWorld(value: unknown): World {
   integer(world["fsyncMicros"] ?? 0, "world.fsyncMicros", 0, 60_000_000);
   integer(world["snapshotCount"] ?? 0, "world.snapshotCount", 0, MAX_SEED);
   checkTls(world["tls"]);
+  if (world["secret"]) {
+    hex(world["secret"], "world.secret", "64 hex digits");
+  }
   checkSites(world);
   epochNanos(world["epoch"] || DEFAULT_EPOCH);
   if ((world["data"] ?? "") !== "" && world["data"] !== KUBERNETES) {

@@ -14,13 +14,15 @@ const visit = new Visit();
 test("the page follows a real client, controls its cluster, and says when that has stopped", async (t) => {
   const up = spawn(QUORUMLAB_BIN, ["up"], { stdio: ["ignore", "ignore", "pipe"] });
   t.after(() => up.kill());
-  let origin = "";
+  let link = "";
   for await (const line of createInterface(up.stderr)) {
-    origin = /^Watch it at (.*)\/$/.exec(line)?.[1] ?? "";
-    if (origin !== "") {
+    link = /^Watch it at (.*)$/.exec(line)?.[1] ?? "";
+    if (link !== "") {
       break;
     }
   }
+  const { origin, hash } = new URL(link);
+  const access = hash.slice(1);
   const m1 = `http://127.0.0.1:${Number(new URL(origin).port) + 1}`;
   const put = (value: string) =>
     fetch(`${m1}/v3/kv/put`, { method: "POST", body: JSON.stringify({ key: btoa("real"), value: btoa(value) }) });
@@ -28,6 +30,8 @@ test("the page follows a real client, controls its cluster, and says when that h
 
   const page = await visit.open({}, origin);
   await page.goto(origin);
+  await page.getByText("Open the link that quorumlab up printed.").waitFor();
+  await page.goto(link);
   await page.getByText(m1, { exact: true }).waitFor();
   await visit.prompt();
   await visit.type("etcdctl get real");
@@ -37,7 +41,8 @@ test("the page follows a real client, controls its cluster, and says when that h
   await visit.type("typed here");
   await delivered;
   for (const input of [{ type: "line", text: "typed elsewhere" }, { type: "eof" }]) {
-    await fetch(`${origin}/up/input.json`, { method: "POST", body: JSON.stringify({ ...input, session: 1 }) });
+    const body = JSON.stringify({ ...input, session: 1 });
+    await fetch(`${origin}/up/input.json?${access}`, { method: "POST", body });
   }
   const transcript = "$ cat > f,typed here,typed elsewhere,$";
   const showsInput = () => visit.until(transcript, async () => (await visit.lines()).join().endsWith(transcript));
@@ -56,7 +61,9 @@ test("the page follows a real client, controls its cluster, and says when that h
 
   await page.getByRole("button", { name: /^Share/ }).click();
   const shared = await visit.context.newPage();
-  await shared.goto(await page.locator(".share-link .share-field").inputValue());
+  const sharedLink = await page.locator(".share-link .share-field").inputValue();
+  assert.ok(!sharedLink.includes(access) && !page.url().includes(access));
+  await shared.goto(sharedLink);
   await shared.waitForURL(/\/lab\/#run=/);
   await shared.close();
   await page.keyboard.press("Escape");
@@ -66,6 +73,8 @@ test("the page follows a real client, controls its cluster, and says when that h
     assert.equal((await put("x".repeat(1 << 20))).status, 200);
   }
   await page.getByText("The recording is full.").waitFor();
+  const events = await page.getByRole("link", { name: "Download the recent events" }).getAttribute("href");
+  assert.equal((await fetch(`${origin}${events}`)).status, 200);
   await put("after-the-recording");
   await page.getByText("after-the-recording").first().waitFor();
   assert.equal(await page.getByRole("button", { name: /^Share/ }).count(), 0);
@@ -81,5 +90,5 @@ test("the page follows a real client, controls its cluster, and says when that h
   await once(up, "exit");
   await page.getByText("The cluster has stopped.").waitFor();
   await visit.context.close();
-  visit.complaints = visit.complaints.filter((text) => !/net::ERR_(CONNECTION|INCOMPLETE)/.test(text));
+  visit.complaints = visit.complaints.filter((text) => !/net::ERR_(CONNECTION|INCOMPLETE)|401/.test(text));
 });

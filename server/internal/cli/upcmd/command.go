@@ -3,6 +3,8 @@ package upcmd
 
 import (
 	"cmp"
+	"crypto/rand"
+	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -153,10 +155,13 @@ func (o *upOptions) check() error {
 }
 
 func (o *upOptions) world() recording.World {
+	secret := make([]byte, 32)
+	_, _ = rand.Read(secret) // it never fails
 	world := recording.World{
 		Members: o.members, LatencyMicros: upLatencyMicros, FsyncMicros: upFsyncMicros,
 		Sites: o.placed.Sites, RoundTrips: o.placed.RoundTrips, Etcd: o.placed.Etcd,
-		Epoch: time.Now().UTC().Format(time.RFC3339), // real clients check certificates against the real clock
+		Epoch:  time.Now().UTC().Format(time.RFC3339), // real clients check certificates against the real clock
+		Secret: hex.EncodeToString(secret),
 	}
 	if o.tls {
 		world.TLS = &recording.TLS{}
@@ -221,12 +226,13 @@ func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 	}
 	// An attempt is usually over before a page could load.
 	if embedded, err := site.Embedded(); o.exercise == "" && err == nil && embedded.List.Lab.SHA256 == lab.SHA256 {
+		token := rand.Text()
 		page := &http.Server{
-			Handler: r.session.Page(server.New(server.Config{Static: embedded})), ReadHeaderTimeout: time.Minute,
+			Handler: r.session.Page(server.New(server.Config{Static: embedded}), token), ReadHeaderTimeout: time.Minute,
 		}
 		go page.Serve(listener)
 		defer page.Close()
-		fmt.Fprintf(r.errs, "Watch it at http://%s/\n", listener.Addr())
+		fmt.Fprintf(r.errs, "Watch it at http://%s/#token=%s\n", listener.Addr(), token)
 	}
 	err = r.supervise()
 	if err != nil {

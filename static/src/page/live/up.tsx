@@ -25,10 +25,31 @@ interface Props {
   readonly mirror: Mirror;
   /** Why the last input did not reach the cluster, or "". */
   readonly unsent: Signal<string>;
+  /** The query that every request to the session needs. */
+  readonly access: string;
 }
 
 /** The Raft log and the charts would be wrong without every entry and every request. */
 const RELAYED_PANELS: readonly Panel[] = ["logs", "messages", "keys", "alerts", "dashboard", "snapshots"];
+
+const TOKEN_KEY = "quorumlab.up.token";
+
+/**
+ * Moves the token of the printed link out of the address, where it would be bookmarked and shown on a shared screen.
+ * Unlike a cookie, sessionStorage belongs to this port alone.
+ */
+function takeToken(): string {
+  const linked = new URLSearchParams(location.hash.slice(1)).get("token");
+  try {
+    if (linked !== null) {
+      sessionStorage.setItem(TOKEN_KEY, linked);
+      history.replaceState(history.state, "", location.pathname + location.search);
+    }
+    return sessionStorage.getItem(TOKEN_KEY) ?? "";
+  } catch {
+    return linked ?? ""; // storage is blocked, so a reload needs the address
+  }
+}
 
 export function followUp(bench: Workbench, dock: Dock): preact.VNode {
   const { lab } = bench;
@@ -37,14 +58,8 @@ export function followUp(bench: Workbench, dock: Dock): preact.VNode {
     return <p>{text.connecting}</p>;
   }
   const unsent = signal("");
-  let run = "";
-  const stream: Stream<Session> = new Stream("/up/stream.json?recent=1&", (recent) => {
-    run ||= stream.cursor.run;
-    if (run !== stream.cursor.run && mirror.following) {
-      stream.stop();
-      location.reload(); // a new session has other terminals, and may have another lab
-      return;
-    }
+  const access = new URLSearchParams({ token: takeToken() }).toString();
+  const stream: Stream<Session> = new Stream(`/up/stream.json?${access}&recent=1&`, (recent) => {
     if (recent === undefined) {
       mirror.sync();
     } else if (mirror.following && stream.begun !== null) {
@@ -59,7 +74,7 @@ export function followUp(bench: Workbench, dock: Dock): preact.VNode {
   const send = (input: Input): void => {
     lab.toNow();
     sending = sending.then(async () => {
-      const { status, problem } = await call("/up/input.json", input);
+      const { status, problem } = await call(`/up/input.json?${access}`, input);
       unsent.value = status === 0 ? text.unsent : problem;
     });
   };
@@ -69,12 +84,15 @@ export function followUp(bench: Workbench, dock: Dock): preact.VNode {
     lab.oneWay.value = lab.relayed.value;
     dock.offered.value = lab.relayed.value ? RELAYED_PANELS : null;
   });
-  return <UpView {...{ bench, stream, mirror, unsent }} />;
+  return <UpView {...{ bench, stream, mirror, unsent, access }} />;
 }
 
 function statusOf({ bench, stream, mirror }: Props): string {
   if (!mirror.following) {
     return text.copy;
+  }
+  if (stream.refused.value) {
+    return text.refused;
   }
   if (stream.problem.value !== "") {
     return text.unreachable;
@@ -95,13 +113,13 @@ function rejoin({ bench, stream, mirror }: Props): void {
 }
 
 /** Says what a run without a recording cannot do. */
-function Relayed({ confidential }: { confidential: boolean }) {
+function Relayed({ confidential, access }: { confidential: boolean; access: string }) {
   return (
     <>
       <p role="status">{confidential ? text.confidential : text.full}</p>
       <p class="live-detail">{text.limits}</p>
       <p>
-        <a href="/up/events.jsonl" download="quorumlab-up.events.jsonl">
+        <a href={`/up/events.jsonl?${access}`} download="quorumlab-up.events.jsonl">
           {text.download}
         </a>
       </p>
@@ -111,7 +129,7 @@ function Relayed({ confidential }: { confidential: boolean }) {
 }
 
 function UpView(props: Props) {
-  const { bench, stream, mirror, unsent } = props;
+  const { bench, stream, mirror, unsent, access } = props;
   const status = statusOf(props);
   const endpoints = stream.state.value?.endpoints;
   const relayed = bench.lab.relayed.value;
@@ -131,7 +149,7 @@ function UpView(props: Props) {
           </Action>
         </div>
       )}
-      {relayed && <Relayed confidential={stream.state.value?.confidential === true} />}
+      {relayed && <Relayed confidential={stream.state.value?.confidential === true} access={access} />}
       {endpoints && (
         <>
           <h3>{text.endpoints}</h3>

@@ -10,7 +10,8 @@ export const up = inLocale({
   rewound: "You have rewound. The cluster keeps running, and a command returns you to the present.",
   copy: "This run exists only in your browser. Your clients are not connected to it.",
   rejoin: "Back to the live cluster",
-  unreachable: "The cluster has stopped. This page reconnects when you run quorumlab up on the same port.",
+  unreachable: "The cluster has stopped. Each run of quorumlab up prints a new link.",
+  refused: "Open the link that quorumlab up printed. It has this session's token.",
   full: "The recording is full. The diagram and the terminals stay live.",
   confidential: "This cluster has the data of your snapshot, so this page stores nothing about it.",
   limits:
