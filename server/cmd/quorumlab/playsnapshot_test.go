@@ -38,7 +38,7 @@ func TestPlayDownloadsAndImportsASnapshot(t *testing.T) {
 	if err := os.WriteFile(large, nil, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	for size, want := range map[int64]string{0: "large.db is empty", recording.MaxSnapshotBytes + 1: "128 MiB"} {
+	for size, want := range map[int64]string{0: "The file is empty", recording.MaxSnapshotBytes + 1: "128 MiB"} {
 		if err := os.Truncate(large, size); err != nil {
 			t.Fatal(err)
 		}

@@ -21,7 +21,7 @@ func TestRecoveryScriptSaysWhyItCannotStart(t *testing.T) {
 	for _, c := range []struct{ missing, certificate, want string }{
 		{"kubectl", "ca.crt", "kubectl is not in PATH"},
 		{"kube-apiserver", "ca.crt", "kube-apiserver is not in PATH"},
-		{"", "", "quorumlab up --tls"},
+		{"", "", "quorumlab up --snapshot"},
 		{"", "ca.crt", "connection refused"},
 	} {
 		bin := t.TempDir()

@@ -40,12 +40,15 @@ func TestUpStrict_slow(t *testing.T) {
 	if runtime.GOOS == "windows" {
 		t.Skip("the commands need sh")
 	}
+	const kills, waits = "lab kill m1\necho FINISHED$?", "until grep -q FINISHED0 stderr; do sleep 0.05; done"
 	for _, c := range []struct {
 		name, script, command string
+		flags                 []string
 		want                  string // in the error, or else in standard error
 		status                console.ExitStatus
 	}{
-		{name: "passes", script: "lab kill m1\necho FINISHED$?", command: "until grep -q FINISHED0 stderr; do sleep 0.05; done"},
+		{name: "passes", script: kills, command: waits, flags: []string{"--strict", "--allow", "unnoticed-fault"}},
+		{name: "no client notices the fault", script: kills, command: waits, want: "pass --allow unnoticed-fault"},
 		{name: "a typo stops the command", script: "lab kil leader; sleep 1000", command: "sleep 1000; true",
 			want: "faults.sh: line 1: `lab kil leader` exited with status 2"},
 		{name: "a typo ends a session without a command", script: "lab kil leader", want: "exited with status 2"},
@@ -59,7 +62,7 @@ func TestUpStrict_slow(t *testing.T) {
 			if err := os.WriteFile("faults.sh", []byte(c.script), 0o600); err != nil {
 				t.Fatal(err)
 			}
-			args := []string{"up", "--strict", "--members", "1", "--script", "faults.sh"}
+			args := append([]string{"up", "--members", "1", "--script", "faults.sh"}, c.flags...)
 			if c.command != "" {
 				args = append(args, "--", "sh", "-c", c.command)
 			}
@@ -77,9 +80,6 @@ func TestUpStrict_slow(t *testing.T) {
 			}
 			if (err == nil) != (c.want == "") || status != c.status || !strings.Contains(string(text), c.want) {
 				t.Errorf("got %v, want status %d and %q in:\n%s", err, c.status, c.want, text)
-			}
-			if warned := strings.Contains(string(text), "no client got a response"); warned != (c.want == "") {
-				t.Errorf("only a run that passes without a client needs the warning:\n%s", text)
 			}
 			if saved, _ := filepath.Glob("quorumlab-up-*.json"); (len(saved) == 1) != (c.want != "") {
 				t.Errorf("the recordings are %v", saved)

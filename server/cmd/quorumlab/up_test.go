@@ -27,7 +27,8 @@ func TestUpClient(*testing.T) {
 	}
 	m1, _, _ := strings.Cut(os.Getenv("ETCDCTL_ENDPOINTS"), ",")
 	port, _ := strconv.Atoi(m1[strings.LastIndex(m1, ":")+1:])
-	page := "http://" + up.Address(port-1)
+	said, _ := os.ReadFile("stderr")
+	input := "http://" + up.Address(port-1) + "/up/input.json?" + string(regexp.MustCompile(`token=\w+`).Find(said))
 	post := func(url, body string, header ...string) (int, string) {
 		request, _ := http.NewRequest(http.MethodPost, url, strings.NewReader(body))
 		if len(header) > 0 && header[0] == "Host" {
@@ -50,10 +51,10 @@ func TestUpClient(*testing.T) {
 	report("members")(post(m1+"/v3/cluster/member/list", `{}`))
 	report("foreign origin")(post(m1+"/v3/kv/range", `{}`, "Origin", "https://example.com"))
 	report("foreign host")(post(m1+"/v3/kv/range", `{}`, "Host", "example.com"))
-	report("page, foreign origin")(post(page+"/up/input.json", `{"type":"eof"}`, "Origin", "https://example.com"))
-	report("page, foreign host")(post(page+"/up/input.json", `{"type":"eof"}`, "Host", "example.com:80"))
-	report("page, feed")(post(page+"/up/input.json", `{"type":"feed","id":1}`))
-	report("page, kill")(post(page+"/up/input.json", `{"type":"lab","text":"kill m1"}`))
+	report("page, foreign origin")(post(input, `{"type":"eof"}`, "Origin", "https://example.com"))
+	report("page, foreign host")(post(input, `{"type":"eof"}`, "Host", "example.com:80"))
+	report("page, feed")(post(input, `{"type":"feed","id":1}`))
+	report("page, kill")(post(input, `{"type":"lab","text":"kill m1"}`))
 	for deadline := time.Now().Add(time.Minute); time.Now().Before(deadline); time.Sleep(10 * time.Millisecond) {
 		if _, text := post(m1+"/v3/kv/range", `{"key":"YQ=="}`); strings.Contains(text, "refused") {
 			fmt.Println("m1 refuses connections")
@@ -80,7 +81,7 @@ func TestUpRunsACommand(t *testing.T) {
 	cmd := root()
 	cmd.SetOut(stdout)
 	cmd.SetErr(stderr)
-	cmd.SetArgs([]string{"up", "--script", "faults.sh", "--", self, "-test.run=^TestUpClient$"})
+	cmd.SetArgs([]string{"up", "--strict=false", "--script", "faults.sh", "--", self, "-test.run=^TestUpClient$"})
 	if err := cmd.ExecuteContext(t.Context()); !errors.Is(err, console.ExitStatus(3)) {
 		t.Errorf("up ended with %v", err)
 	}
@@ -145,11 +146,17 @@ func TestUpRefusesBadArgumentsBeforeItStarts(t *testing.T) {
 	for want, args := range map[string][]string{
 		"--members: 0 is not between 1 and 9":  {"--members", "0"},
 		"--port: 70000 is not between":         {"--port", "70000"},
-		"--port: listen tcp 127.0.0.1:":        {"--port", belowTaken},
+		"--port: cannot listen on 127.0.0.1:":  {"--port", belowTaken},
 		"--script: open none.sh":               {"--script", "none.sh"},
 		"--record: open none/run.json":         {"--record", "none/run.json"},
-		"--strict requires --script FILE":      {"--strict", "--", "go"},
-		"--record: main.go is the script":      {"--script", "main.go", "--record", "main.go", "--port", "70000"},
+		`"--script" flag: the name is empty`:   {"--script", "", "--", "go"},
+		`"--record" flag: the name is empty`:   {"--record", "", "--", "go"},
+		"expected a COMMAND after --":          {"--port", "70000", "--"},
+		"--seed: 9007199254740992 is larger":   {"--seed", "9007199254740992", "--", "go"},
+		`--allow: no warning is named "slow"`:  {"--allow", "slow", "--", "go"},
+		"--allow index requires --snapshot":    {"--allow", "index", "--", "go"},
+		"cannot be used with --strict=false":   {"--allow", "slow-clock", "--strict=false", "--", "go"},
+		"--record: main.go would overwrite":    {"--script", "main.go", "--record", "main.go", "--port", "70000"},
 		`"nonesuch": executable file not`:      {"--", "nonesuch"},
 		`unexpected argument "faults.sh"; put`: {"faults.sh"},
 	} {

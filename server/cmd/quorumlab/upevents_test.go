@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"os"
 	"regexp"
+	"runtime"
 	"strings"
 	"testing"
 
@@ -37,6 +38,9 @@ func TestUpSavesALateFailure_slow(t *testing.T) {
 	}
 	t.Setenv("UP_TEST_CLIENT", "1")
 	t.Chdir(t.TempDir())
+	if err := os.WriteFile("run.events.jsonl", nil, 0o644); err != nil {
+		t.Fatal(err)
+	}
 	stderr, _ := os.Create("stderr") // a real file, because the session and the command write concurrently
 	cmd := root()
 	cmd.SetErr(stderr)
@@ -49,6 +53,9 @@ func TestUpSavesALateFailure_slow(t *testing.T) {
 	}
 	if _, err := console.ReadRecording("run.json"); err != nil {
 		t.Error(err)
+	}
+	if info, _ := os.Stat("run.events.jsonl"); info.Mode().Perm() != 0o600 && runtime.GOOS != "windows" {
+		t.Errorf("the events have mode %v", info.Mode())
 	}
 	events, err := os.ReadFile("run.events.jsonl")
 	if !regexp.MustCompile(`"type":"reply".*future revision.*"key":"late"`).Match(events) {

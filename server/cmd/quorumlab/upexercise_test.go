@@ -186,9 +186,10 @@ func TestProgrammingExerciseCommands(t *testing.T) {
 		"up --exercise exact-counter":                    "needs the command that runs your client",
 		"up --exercise put-and-get -- true":              `no programming exercise "put-and-get"`,
 		"up --exercise exact-counter --tls -- true":      "cannot be used with --exercise",
+		"up --exercise exact-counter --strict -- true":   "whose result is the exit status",
 		"up --exercise a.json --seed 2 -- true":          "--seed cannot be used with an assignment",
 		"up --exercise none.json -- true":                "--exercise: open none.json",
-		"up --exercise main.go --record main.go -- true": "--record: main.go is the assignment",
+		"up --exercise main.go --record main.go -- true": "--record: main.go would overwrite",
 		"up --exercises testdata --port 70000 -- true":   "--exercises requires --exercise",
 	} {
 		if _, _, err := quorumlab(t, "", strings.Fields(line)...); err == nil || !strings.Contains(err.Error(), want) {

@@ -4,6 +4,8 @@ import (
 	"archive/zip"
 	"bytes"
 	"context"
+	"crypto/tls"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
@@ -40,17 +42,25 @@ func tempFileOf(t *testing.T, data []byte) string {
 	return name
 }
 
-// TestUpSnapshotClient is the command of TestUpServesASnapshot_slow. It asks each member for the number of keys, and fails.
+// TestUpSnapshotClient is the command of TestUpServesASnapshot_slow. It asks each member for the number of keys,
+// with and without a client certificate, and fails.
 func TestUpSnapshotClient(*testing.T) {
 	if os.Getenv("UP_TEST_CLIENT") == "" {
 		return
 	}
-	for endpoint := range strings.SplitSeq(os.Getenv("ETCDCTL_ENDPOINTS"), ",") {
-		all := strings.NewReader(`{"key":"AA==","range_end":"AA==","count_only":true}`)
-		if response, err := http.Post(endpoint+"/v3/kv/range", "application/json", all); err != nil {
-			fmt.Println(err)
-		} else {
-			_, _ = io.Copy(os.Stdout, response.Body)
+	ca, _ := os.ReadFile(os.Getenv("ETCDCTL_CACERT"))
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(ca)
+	pair, _ := tls.LoadX509KeyPair(os.Getenv("ETCDCTL_CERT"), os.Getenv("ETCDCTL_KEY"))
+	for _, certificates := range [][]tls.Certificate{{pair}, nil} {
+		client := &http.Client{Transport: &http.Transport{TLSClientConfig: &tls.Config{RootCAs: roots, Certificates: certificates}}}
+		for endpoint := range strings.SplitSeq(os.Getenv("ETCDCTL_ENDPOINTS"), ",") {
+			all := strings.NewReader(`{"key":"AA==","range_end":"AA==","count_only":true}`)
+			if response, err := client.Post(endpoint+"/v3/kv/range", "application/json", all); err != nil {
+				fmt.Println(err)
+			} else {
+				_, _ = io.Copy(os.Stdout, response.Body)
+			}
 		}
 	}
 	os.Exit(3)
@@ -85,13 +95,13 @@ func TestUpServesASnapshot_slow(t *testing.T) {
 
 func TestARestoreIsNotAFaultOfTheScript_slow(t *testing.T) {
 	needSite(t)
-	snapshot, script := tempFileOf(t, testsnapshot.Shape{Keys: 1}.File()), tempFileOf(t, []byte("echo FINISHED$?"))
+	snapshot, script := tempFileOf(t, testsnapshot.Shape{Keys: 1}.File()), tempFileOf(t, []byte("etcdctl get a\necho FINISHED$?"))
 	t.Chdir(t.TempDir())
 	stderr, _ := os.Create("stderr") // a real file, which the command reads
 	defer stderr.Close()
 	cmd := root()
 	cmd.SetErr(stderr)
-	cmd.SetArgs([]string{"up", "--members", "1", "--snapshot", snapshot, "--strict", "--script", script,
+	cmd.SetArgs([]string{"up", "--members", "1", "--snapshot", snapshot, "--script", script,
 		"--", "sh", "-c", "until grep -q FINISHED0 stderr; do sleep 0.05; done"})
 	err := cmd.ExecuteContext(t.Context())
 	if text, _ := os.ReadFile("stderr"); err != nil || bytes.Contains(text, []byte("first fault")) {
@@ -109,11 +119,13 @@ func TestUpRefusesASnapshotBeforeStarting(t *testing.T) {
 	for want, args := range map[string][]string{
 		"cannot be used with --exercise":   {"--snapshot", good, "--exercise", "exact-counter"},
 		"require --snapshot":               {"--skip-hash-check"},
-		"is the snapshot":                  {"--snapshot", good, "--record", good},
+		"would overwrite the input":        {"--snapshot", good, "--record", good},
 		"--record takes a snapshot of at":  {"--snapshot", large, "--record", good + ".json"},
 		"cannot be restored":               {"--snapshot", cut, "--skip-hash-check"},
 		"anyway, pass --skip-hash-check":   {"--snapshot", tempFileOf(t, file)},
-		"serve the data anyway":            {"--snapshot", short},
+		"checksum is cut off":              {"--snapshot", short},
+		"has no checksum":                  {"--snapshot", tempFileOf(t, file[:len(file)-32])},
+		"the name is empty":                {"--snapshot", ""},
 		"does not read standard input":     {"--snapshot", "-"},
 		"select one with --snapshot-entry": {"--snapshot", zipOf(t, map[string][]byte{"a.db": file, "b.db": file})},
 	} {

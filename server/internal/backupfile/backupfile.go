@@ -23,6 +23,7 @@ import (
 type File struct {
 	*io.SectionReader
 	unpack.Found
+	chosen  bool // by the user, at a prompt
 	closers []io.Closer
 }
 
@@ -56,9 +57,9 @@ func NewOpener(name, entry, entryFlag string, limit int64) Opener {
 	return o
 }
 
-// Read returns a snapshot, and writes no temporary file. entryFlag is the flag that sets entry.
-func Read(ctx context.Context, name, entry, entryFlag string, limit int64) ([]byte, error) {
-	o := NewOpener(name, entry, entryFlag, limit)
+// read returns the snapshot of --snapshot, and writes no temporary file.
+func read(ctx context.Context, name, entry string, limit int64) ([]byte, error) {
+	o := NewOpener(name, entry, "--"+EntryFlag, limit)
 	o.inMemory = true
 	backup, err := o.Open(ctx)
 	if name == "-" && errors.Is(err, os.ErrNotExist) {
@@ -68,8 +69,9 @@ func Read(ctx context.Context, name, entry, entryFlag string, limit int64) ([]by
 		return nil, err
 	}
 	defer backup.Close()
-	if backup.Note != "" {
-		fmt.Fprintf(os.Stderr, "quorumlab: %s: using %s; %s\n", o.ShownName(), backup.Entry, backup.Note)
+	if backup.Note != "" && entry == "" && !backup.chosen { // the backup that the user wants may be the one that failed
+		return nil, fmt.Errorf("%s: not every entry can be read: %s. To use %s, pass --%s %s",
+			o.ShownName(), backup.Note, backup.Entry, EntryFlag, console.ShellWord(backup.Entry))
 	}
 	file := make([]byte, backup.Size())
 	_, err = io.ReadFull(backup, file)
@@ -147,6 +149,7 @@ func (o Opener) unpack(ctx context.Context, backup *File) (err error) {
 		if o.entry, err = o.ask(ctx, o.ShownName(), several); err != nil {
 			return err
 		}
+		backup.chosen = true
 		return o.unpack(ctx, backup)
 	}
 	if err == nil && backup.Format != "" {

@@ -19,7 +19,7 @@ func TestBackupWithSeveralSnapshots(t *testing.T) {
 	if err := os.WriteFile(name, testsnapshot.Zipped("monday", "tuesday"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	if file, err := Read(t.Context(), name, "monday", "--entry", 100); !bytes.HasSuffix(file, []byte("monday")) {
+	if file, err := read(t.Context(), name, "monday", 100); !bytes.HasSuffix(file, []byte("monday")) {
 		t.Errorf("%q, %v", file, err)
 	}
 	o := Opener{name: name, entryFlag: "--entry", limit: 100}

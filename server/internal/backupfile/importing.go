@@ -1,8 +1,12 @@
 package backupfile
 
 import (
+	"bytes"
+	"context"
+	"errors"
 	"fmt"
-	"os"
+	"slices"
+	"strings"
 
 	"quorumlab/internal/dbcheck"
 	"quorumlab/internal/etcdversion"
@@ -16,14 +20,51 @@ const RecordableBytes = recording.MaxBytes * 9 / 16
 
 const EntryFlag = "snapshot-entry"
 
-// CheckNotOverwritten protects a backup from a slip in --record.
-func CheckNotOverwritten(snapshot, record string) error {
-	in, inErr := os.Stat(snapshot)
-	out, outErr := os.Stat(record)
-	if inErr == nil && outErr == nil && os.SameFile(in, out) {
-		return fmt.Errorf("--record: %s is the snapshot", record)
+// Options are the flags that go with --snapshot, in `play` and in `up`.
+type Options struct {
+	Entry         string
+	SkipHashCheck bool
+	Allowed       []string // kinds of warnings
+}
+
+// CheckUnused refuses the options in a command that has no --snapshot.
+func (o *Options) CheckUnused() error {
+	if o.Entry != "" || o.SkipHashCheck {
+		return errors.New("--snapshot-entry and --skip-hash-check require --snapshot")
 	}
 	return nil
+}
+
+// Load reads and checks a snapshot. It refuses a damaged one, unless it can be read and the options accept that damage.
+func (o *Options) Load(ctx context.Context, name string) ([]byte, *dbcheck.Report, error) {
+	file, err := read(ctx, name, o.Entry, recording.MaxSnapshotBytes)
+	if err != nil {
+		return nil, nil, err
+	}
+	report, err := dbcheck.Check(ctx, bytes.NewReader(file), int64(len(file)), nil)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", name, err)
+	}
+	if reasons := o.refusals(report); len(reasons) > 0 {
+		return nil, nil, fmt.Errorf("%s cannot be restored:\n  %s", name, strings.Join(reasons, "\n  "))
+	}
+	return file, report, nil
+}
+
+// refusals words the damage as `snapshot check` does.
+func (o *Options) refusals(report *dbcheck.Report) (reasons []string) {
+	if !report.Readable() {
+		return report.Sections()[0].Lines
+	}
+	if !report.Intact && !o.SkipHashCheck {
+		reasons = append(report.Sections()[0].Lines, "To use the data anyway, pass --skip-hash-check.")
+	}
+	for _, w := range report.Damage() {
+		if !slices.Contains(o.Allowed, w.Kind) {
+			reasons = append(reasons, fmt.Sprintf("%s %s To use the data anyway, pass --allow %s.", w.Message, w.Advice, w.Kind))
+		}
+	}
+	return reasons
 }
 
 // CheckFit refuses a snapshot whose import event says that a restore of so many members would run out of memory.
@@ -41,9 +82,6 @@ func CheckFit(name string, imported *event.Event, members int) error {
 		name, console.Count(int(imported.Keys), "key"), console.Count(imported.Entries, "stored revision"), console.Count(members, "member"), fewer,
 		console.ShellWord(name))
 }
-
-// ProblemsOf returns the result of a damaged file as `snapshot check` words it.
-func ProblemsOf(report *dbcheck.Report) []string { return report.Sections()[0].Lines }
 
 // FitVersion makes a world run the version of etcd that a snapshot needs, unless the user has chosen one. The error
 // says that the chosen version cannot open the snapshot.

@@ -24,11 +24,5 @@ func NoArgs(cmd *cobra.Command, args []string) error {
 	return fmt.Errorf("unknown command %q; expected one of:%s", args[0], names)
 }
 
-// What play and up say about --snapshot.
-const (
-	SnapshotFormats    = "plain, compressed, or in a tar or zip archive, up to 128 MiB"
-	SnapshotEntryUsage = "`NAME` of the snapshot, if the archive has several"
-)
-
-// StrictUsage describes --strict, for `quorumlab play` and `quorumlab up`.
+// StrictUsage describes --strict of `quorumlab play`.
 const StrictUsage = "exit with status 1 if a command of the script fails, or if the script does not finish"

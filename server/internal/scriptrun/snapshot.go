@@ -1,7 +1,6 @@
 package scriptrun
 
 import (
-	"bytes"
 	"context"
 	"encoding/base64"
 	"errors"
@@ -13,18 +12,17 @@ import (
 
 	"quorumlab/internal/dbcheck"
 	"quorumlab/lab/event"
-	"quorumlab/lab/recording"
 	"quorumlab/server/internal/backupfile"
+	"quorumlab/server/internal/strict"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
 
 // importedSnapshot is the state of `play --snapshot`.
 type importedSnapshot struct {
-	Entry      string
-	file       []byte
-	unreadable bool  // and the user has been told
-	refusal    error // why the script must not run
+	backupfile.Options
+	file    []byte
+	refusal error // why the script must not run
 }
 
 // transfers applies --snapshot and --downloads.
@@ -54,71 +52,40 @@ func (p *Session) transfers(options *play.Options) error {
 	return nil
 }
 
-// ReadSnapshot applies --snapshot before the lab is compiled.
-func (p *Session) ReadSnapshot(ctx context.Context) (err error) {
+// ReadSnapshot applies --snapshot before the lab is compiled. A file without a checksum needs no flag, because the script
+// restores it, and its etcdutl refuses the file as a real one does.
+func (p *Session) ReadSnapshot(ctx context.Context) error {
 	switch {
-	case p.Snapshot == "" && p.Imported.Entry != "":
-		return errors.New("--snapshot-entry requires --snapshot")
+	case p.Snapshot == "" && len(p.Imported.Allowed) > 0:
+		return errors.New("--allow requires --snapshot")
 	case p.Snapshot == "":
-		return nil
+		return p.Imported.CheckUnused()
 	case p.Exercise != "" || p.World.Topology != "":
 		return errors.New("--snapshot cannot be used with --exercise, --incident or --topology")
 	}
-	if err := backupfile.CheckNotOverwritten(p.Snapshot, p.Record); err != nil {
+	if err := strict.CheckAllowed(p.Imported.Allowed, dbcheck.DamageKinds); err != nil {
 		return err
 	}
-	file, err := backupfile.Read(ctx, p.Snapshot, p.Imported.Entry, "--"+backupfile.EntryFlag, recording.MaxSnapshotBytes)
-	switch {
-	case err != nil:
+	file, report, err := p.Imported.Load(ctx, p.Snapshot)
+	if err != nil {
 		return err
-	case len(file) == 0:
-		return fmt.Errorf("%s is empty", p.Snapshot)
-	case p.Record != "" && len(file) > backupfile.RecordableBytes:
+	}
+	if p.Record != "" && len(file) > backupfile.RecordableBytes {
 		return fmt.Errorf("--record takes a snapshot of at most %d bytes; %s", backupfile.RecordableBytes, keysOnlyHint)
 	}
 	p.Imported.file = file
-	report, err := dbcheck.Check(ctx, bytes.NewReader(file), int64(len(file)), nil)
-	if err != nil {
-		return ctx.Err() // otherwise the lab's own reading decides
-	}
 	if err := backupfile.FitVersion(&p.World, p.EtcdVersion != "", report); err != nil {
-		p.warnOfSnapshot(err.Error()) // the script may rehearse just that
+		fmt.Fprintf(p.Errs, "quorumlab: note: %s: %v\n", p.Snapshot, err) // the script may rehearse just that
 	}
-	for _, w := range report.Warnings {
-		if w.Kind == dbcheck.KindNoChecksum {
-			p.warnOfSnapshot(w.Message + " " + w.Advice)
-		}
-	}
-	if report.Intact {
-		return nil
-	}
-	problems := strings.Join(backupfile.ProblemsOf(report), " ")
-	if !report.Readable() {
-		return p.unreadableSnapshot(problems)
-	}
-	p.warnOfSnapshot(problems)
 	return nil
-}
-
-// unreadableSnapshot fails a strict run. Any other run continues, so that its script can try the file.
-func (p *Session) unreadableSnapshot(why string) error {
-	if p.Imported.unreadable = true; p.Strict {
-		return fmt.Errorf("%s: %s", p.Snapshot, why)
-	}
-	p.warnOfSnapshot(why)
-	return nil
-}
-
-func (p *Session) warnOfSnapshot(text string) {
-	fmt.Fprintf(p.Errs, "quorumlab: warning: %s: %s\n", p.Snapshot, text)
 }
 
 const keysOnlyHint = "for a copy without values, run `lab download --keys-only snapshot.db` with --downloads DIR"
 
 func (p *Session) showImport(e event.Event) {
 	p.Imported.refusal = backupfile.CheckFit(p.Snapshot, &e, p.World.Size())
-	if e.State == "unreadable" && !p.Imported.unreadable {
-		p.Imported.refusal = p.unreadableSnapshot("The lab cannot read the file. Examine it with `quorumlab snapshot check`.")
+	if e.State == "unreadable" {
+		p.Imported.refusal = fmt.Errorf("%s: the lab cannot read the file; examine it with `quorumlab snapshot check`", p.Snapshot)
 	}
 	if p.Record != "" {
 		fmt.Fprintf(p.Errs, "quorumlab: %s will contain the whole snapshot: %d keys with their values and history, and %d "+

@@ -11,40 +11,43 @@ import (
 	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
+	"quorumlab/server/internal/backupfile"
 )
 
-func TestPlayExplainsADamagedSnapshot(t *testing.T) {
+func TestPlayRefusesADamagedSnapshot(t *testing.T) {
 	good := testsnapshot.Shape{Keys: 100, ValueBytes: 100}.File()
 	altered := slices.Clone(good)
 	altered[len(altered)-1]++
 	for _, c := range []struct {
-		file     []byte
-		state    string // of the lab's import event
-		want     string
-		readable bool
+		file    []byte
+		options backupfile.Options
+		state   string // of the lab's import event
+		want    string
 	}{
-		{good[:len(good)-5000], "unreadable", "The file is truncated", false},
-		{[]byte("text"), "unreadable", "not an etcd snapshot", false},
-		{good, "unreadable", "The lab cannot read", false},
-		{altered, "altered", "checksum does not match", true},
-		{good[:len(good)-32], "unchecked", "has no checksum", true},
+		{file: good[:len(good)-5000], want: "The file is truncated"},
+		{file: good, state: "unreadable", want: "the lab cannot read"},
+		{file: altered, want: "checksum does not match"},
+		{file: altered, options: backupfile.Options{SkipHashCheck: true}, state: "altered", want: "<nil>"},
+		{file: good[:len(good)-32], state: "unchecked", want: "<nil>"},
+		{file: good, options: backupfile.Options{Allowed: []string{"quota"}}, want: `no warning is named "quota"`},
+		{options: backupfile.Options{SkipHashCheck: true}, want: "require --snapshot"},
+		{options: backupfile.Options{Entry: "a.db"}, want: "require --snapshot"},
+		{options: backupfile.Options{Allowed: []string{"index"}}, want: "requires --snapshot"},
 	} {
-		for _, strict := range []bool{false, true} {
-			var errs strings.Builder
-			name := filepath.Join(t.TempDir(), "snapshot.db")
-			if err := os.WriteFile(name, c.file, 0o600); err != nil {
+		p := &Session{Imported: importedSnapshot{Options: c.options}}
+		if c.file != nil {
+			p.Snapshot = filepath.Join(t.TempDir(), "snapshot.db")
+			if err := os.WriteFile(p.Snapshot, c.file, 0o600); err != nil {
 				t.Fatal(err)
 			}
-			p := &Session{Snapshot: name, Strict: strict, Errs: &errs}
-			err := p.ReadSnapshot(t.Context())
-			if err == nil {
-				p.showImport(event.Event{Type: event.Import, State: c.state, Error: "unexpected fault address"})
-				err = p.Imported.refusal
-			}
-			said := fmt.Sprint(errs.String(), err)
-			if (err != nil) != (strict && !c.readable) || strings.Count(said, c.want) != 1 || strings.Contains(said, "fault") {
-				t.Errorf("want %q with strict=%t, got %s", c.want, strict, said)
-			}
+		}
+		err := p.ReadSnapshot(t.Context())
+		if err == nil {
+			p.showImport(event.Event{Type: event.Import, State: c.state})
+			err = p.Imported.refusal
+		}
+		if !strings.Contains(fmt.Sprint(err), c.want) {
+			t.Errorf("got %v, want %s", err, c.want)
 		}
 	}
 }

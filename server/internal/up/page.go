@@ -109,8 +109,14 @@ type frame struct {
 	} `json:"state"`
 }
 
+// isWatched reports whether a page is following the session. One that polls asks five times a second.
+func (s *Session) isWatched() bool {
+	return time.Since(time.UnixMilli(s.lastFrame.Load())) < 2*time.Second
+}
+
 // next returns what a browser at a cursor has not seen. Only one that asks for recent events gets them.
 func (p *page) next(at cursor, wantsRecent bool) *frame {
+	p.session.lastFrame.Store(time.Now().UnixMilli())
 	now := p.session.Recording()
 	if now.Confidential {
 		now.Inputs, now.Ticks, now.Full = nil, 0, true

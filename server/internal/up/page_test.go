@@ -14,7 +14,7 @@ const pageURL = "http://127.0.0.1:23790"
 
 // idlePage returns the page of a session that has no simulation.
 func idlePage() (*Session, http.Handler) {
-	s := &Session{log: newRecorder(recording.Recording{}, func(string) {})}
+	s := &Session{log: newRecorder(recording.Recording{}, func(_, _ string) {})}
 	return s, s.Page(http.HandlerFunc(func(http.ResponseWriter, *http.Request) {}), "right")
 }
 
@@ -81,7 +81,7 @@ func TestPageGetsInputsOrRecentEvents(t *testing.T) {
 		}
 		s.log.input(json.RawMessage(`{"type":"eof"}`))
 		if c.full {
-			s.log.input(make([]byte, recording.MaxBytes))
+			s.log.input(json.RawMessage(`"` + strings.Repeat("x", recording.MaxBytes) + `"`))
 		}
 		w := httptest.NewRecorder()
 		page.ServeHTTP(w, httptest.NewRequest(http.MethodGet, pageURL+"/up/stream.json?token=right&"+c.query, nil))

@@ -7,6 +7,7 @@ import (
 	"net"
 	"strconv"
 	"sync"
+	"syscall"
 	"time"
 
 	"quorumlab/lab/event"
@@ -39,16 +40,24 @@ func Reserve(port int) (listener net.Listener, err error) {
 	return listener, err
 }
 
+func listen(port int) (net.Listener, error) {
+	listener, err := net.Listen("tcp", Address(port))
+	if cause, ok := errors.AsType[syscall.Errno](err); ok {
+		return nil, fmt.Errorf("cannot listen on %s: %w", Address(port), cause)
+	}
+	return listener, err
+}
+
 func reserve(port int) (net.Listener, error) {
 	if highest := 65535 - recording.MaxMembers; port < 1 || port > highest {
 		return nil, fmt.Errorf("%d is not between 1 and %d", port, highest)
 	}
-	base, err := net.Listen("tcp", Address(port))
+	base, err := listen(port)
 	if err != nil {
 		return nil, err
 	}
 	for n := range recording.MaxMembers {
-		member, err := net.Listen("tcp", Address(port+n+1))
+		member, err := listen(port + n + 1)
 		if err != nil {
 			return nil, errors.Join(err, base.Close())
 		}
@@ -98,9 +107,9 @@ func (p *ports) sync() (err error) {
 	for member, port := range p.members {
 		switch {
 		case port.open && port.listener == nil:
-			listener, failed := net.Listen("tcp", Address(port.number))
+			listener, failed := listen(port.number)
 			if failed != nil {
-				err = fmt.Errorf("cannot open the port of %s: %w", member, failed)
+				err = fmt.Errorf("%s: %w", member, failed)
 				continue
 			}
 			port.listener = listener

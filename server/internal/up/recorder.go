@@ -9,11 +9,8 @@ import (
 	"quorumlab/server/internal/up/recent"
 )
 
-const (
-	// headerBytes is reserved for everything in a recording but its inputs, and pairBytes for an input's tick.
-	headerBytes = 8 << 10
-	pairBytes   = 16
-)
+// headerBytes is reserved for everything in a recording but its inputs.
+const headerBytes = 8 << 10
 
 // Recorded is a recording, with what a replay of it must produce.
 type Recorded struct {
@@ -28,7 +25,7 @@ type Recorded struct {
 
 // recorder keeps a session's inputs until one of a recording's limits is reached, and its recent events throughout.
 type recorder struct {
-	warn  func(string)
+	warn  func(kind, text string)
 	full  chan struct{}
 	mu    sync.Mutex
 	state Recorded
@@ -37,7 +34,7 @@ type recorder struct {
 	recent *recent.Log
 }
 
-func newRecorder(rec recording.Recording, warn func(string)) *recorder {
+func newRecorder(rec recording.Recording, warn func(kind, text string)) *recorder {
 	rec.Inputs = []recording.Input{}
 	return &recorder{
 		warn: warn, full: make(chan struct{}), state: Recorded{Recording: rec}, bytes: headerBytes, recent: recent.New(),
@@ -63,14 +60,18 @@ func (r *recorder) see(line []byte) {
 func (r *recorder) input(data json.RawMessage) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	switch r.bytes += len(data) + pairBytes; {
-	case r.state.Full:
+	if r.state.Full {
+		return
+	}
+	in := recording.Input{Tick: r.state.Ticks, Data: data}
+	written, _ := in.MarshalJSON() // data is valid JSON, and escapes can make it six times as long
+	switch r.bytes += len(written) + len(","); {
 	case r.bytes > recording.MaxBytes:
 		r.fill(fmt.Sprintf("%d MiB", recording.MaxBytes>>20))
 	case len(r.state.Inputs) == recording.MaxInputs-1: // the page stops following at the limit itself
 		r.fill(fmt.Sprintf("%d inputs", recording.MaxInputs))
 	default:
-		r.state.Inputs = append(r.state.Inputs, recording.Input{Tick: r.state.Ticks, Data: data})
+		r.state.Inputs = append(r.state.Inputs, in)
 	}
 }
 
@@ -95,7 +96,7 @@ func (r *recorder) fill(limit string) {
 	if r.state.Exercise == nil {
 		text += ". The cluster and its page keep running"
 	}
-	r.warn(text)
+	r.warn(WarnPartialRecording, text)
 }
 
 // snapshot shares the inputs, which are only ever appended to.

@@ -14,6 +14,8 @@ import (
 type Restore struct {
 	File          []byte
 	SkipHashCheck bool
+	// ExportCertificates lets etcdctl in the lab's shell work without flags, for a user who has not asked for TLS.
+	ExportCertificates bool
 	// Record keeps the inputs, and with them the file, for [Session.Recording]. The page gets them in neither case.
 	Record bool
 	// Progress is told when the lab begins to read the file, and when the restore begins.
@@ -103,6 +105,10 @@ func (r *Restore) commands(world *recording.World) []string {
 			command += " --skip-hash-check"
 		}
 		commands = append(commands, command)
+	}
+	if r.ExportCertificates {
+		commands = append(commands,
+			"export ETCDCTL_CACERT=$PWD/certs/ca.crt ETCDCTL_CERT=$PWD/certs/client.crt ETCDCTL_KEY=$PWD/certs/client.key")
 	}
 	return append(commands, "lab start all && lab until '"+ready+"'")
 }

@@ -12,6 +12,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"quorumlab/lab/event"
@@ -55,8 +56,8 @@ type Options struct {
 	BasePort int
 	// OnShell gets the events of the first terminal, on the session's goroutine.
 	OnShell func(*event.Event)
-	// Warn reports a problem that does not end the session.
-	Warn func(text string)
+	// Warn reports one of [Warnings], which does not end the session.
+	Warn func(kind, text string)
 }
 
 // Session is a running cluster. Its methods are safe for concurrent use.
@@ -74,6 +75,8 @@ type Session struct {
 	lastInput   time.Time
 	faulted     bool // the cluster has had a fault
 	reached     bool // a client has got bytes, or lost a connection, since then
+
+	lastFrame atomic.Int64 // when a page last heard from the session, in Unix milliseconds
 
 	mu           sync.Mutex
 	drained      sync.Cond // pending was emptied, or the session has ended
@@ -187,7 +190,7 @@ func (s *Session) Run(ctx context.Context) error {
 	for due := time.Now(); ; due = due.Add(tick) {
 		if lag := time.Since(due); lag > maxLag {
 			if lost += lag; lost > lossWarning && lost-lag <= lossWarning {
-				s.options.Warn("the simulation cannot keep up, so its clock is slower than real time")
+				s.options.Warn(WarnSlowClock, "the simulation cannot keep up, so its clock is slower than real time")
 			}
 			due = time.Now()
 		}
@@ -209,7 +212,7 @@ func (s *Session) Run(ctx context.Context) error {
 		}
 		if err := s.ports.sync(); err != nil && err.Error() != lastWarning {
 			lastWarning = err.Error()
-			s.options.Warn(lastWarning + "; retrying")
+			s.options.Warn(WarnPortTaken, lastWarning+"; retrying")
 		}
 	}
 }
@@ -294,7 +297,7 @@ func (s *Session) step() error {
 			data, _ = json.Marshal(in) // its fields cannot fail
 		}
 		if len(data) > host.MaxInputBytes/2 { // canonical JSON can be longer
-			s.options.Warn(fmt.Sprintf("an input of %d bytes is too large, and was ignored", len(data)))
+			s.options.Warn(WarnIgnoredInput, fmt.Sprintf("an input of %d bytes is too large, and was ignored", len(data)))
 			continue
 		}
 		s.log.input(data)
@@ -331,12 +334,12 @@ func (s *Session) see(line []byte) {
 		s.ports.set(e.Member, e.Port, e.OK)
 	case e.Type == event.Credential:
 		s.credentials[e.Path] = e.Text
-	case e.Type == event.Download && e.First == 0:
-		s.options.Warn("only an open page receives the file of `lab download`; a real etcdctl can also save a snapshot")
+	case e.Type == event.Download && e.First == 0 && !s.isWatched():
+		s.options.Warn(WarnLostDownload, "no page is open to receive the file of `lab download`; a real etcdctl can also save a snapshot")
 	case e.Type == event.Error && !s.ready:
 		s.rejected = cmp.Or(s.rejected, e.Text)
 	case e.Type == event.Error:
-		s.options.Warn("the lab rejected an input: " + e.Text)
+		s.options.Warn(WarnIgnoredInput, "the lab rejected an input: "+e.Text)
 	case e.Session == terminalSession:
 		s.ready = s.ready || e.Type == event.Prompt
 		s.options.OnShell(&e)

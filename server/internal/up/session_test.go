@@ -25,3 +25,15 @@ func TestAFaultAfterTheLastRequestIsUnnoticed(t *testing.T) {
 		}
 	}
 }
+
+func TestADownloadIsLostWithoutAPage(t *testing.T) {
+	s, _ := idlePage()
+	var warned []string
+	s.options.Warn = func(kind, _ string) { warned = append(warned, kind) }
+	download := []byte(`{"t":1,"type":"download","path":"a.db"}`)
+	s.see(download)
+	(&page{session: s}).next(cursor{}, true)
+	if s.see(download); len(warned) != 1 || warned[0] != WarnLostDownload {
+		t.Errorf("the warnings are %q", warned)
+	}
+}

@@ -9,11 +9,9 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"quorumlab/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/backupfile"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/labsource"
@@ -93,7 +91,7 @@ either, the exit status is 0 only if the attempt passes.`,
 			if err := checkFlags(p, cmd); err != nil {
 				return err
 			}
-			if err := cmp.Or(selectIncident(p, cmd), console.CheckWritable("--record", p.Record, args...)); err != nil {
+			if err := cmp.Or(selectIncident(p, cmd), console.CheckWritable("--record", p.Record, append(args, p.Snapshot)...)); err != nil {
 				return err
 			}
 			p.ScriptName = cli.ScriptName(args)
@@ -132,7 +130,7 @@ either, the exit status is 0 only if the attempt passes.`,
 	flags.BoolVar(&p.Strict, "strict", false, cli.StrictUsage)
 	flags.BoolVar(&p.AsJSON, "json", false, "print one JSON object per command")
 	flags.StringVar(&p.Record, "record", "", "write the recording to `FILE`")
-	snapshotFlags(p, flags)
+	cli.SnapshotFlags(&p.Snapshot, &p.Imported.Options, flags, "import the etcd snapshot in `FILE` as snapshot.db")
 	flags.StringVar(&p.Downloads, "downloads", "", "save the files of lab download in `DIR`")
 	flags.StringVar(&p.Exercise, "exercise", "", "run the script as an attempt at this exercise, and grade it")
 	flags.BoolVar(&p.Traced, "trace", false, "for authors: show the failed commands of the exercise's setup and checks")
@@ -142,9 +140,4 @@ either, the exit status is 0 only if the attempt passes.`,
 	flags.StringSliceVar(&p.Folders, "exercises", nil, "directories of exercises to load in addition to the built-in ones")
 	flags.DurationVar(&p.Patience, "patience", 10*time.Minute, "timeout for each line, in simulated time")
 	return cmd
-}
-
-func snapshotFlags(p *scriptrun.Session, flags *pflag.FlagSet) {
-	flags.StringVar(&p.Snapshot, "snapshot", "", "import the etcd snapshot in `FILE` as snapshot.db, "+cli.SnapshotFormats)
-	flags.StringVar(&p.Imported.Entry, backupfile.EntryFlag, "", cli.SnapshotEntryUsage)
 }

@@ -21,7 +21,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/plainjson"
 	"quorumlab/internal/sitespec"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
@@ -73,28 +72,34 @@ func Command(source *labsource.Source) *cobra.Command {
 whose address is printed. Ctrl+C or Ctrl+D stops it.
 
 With a COMMAND, up runs it with ETCDCTL_ENDPOINTS set, and exits with its status.
-If it fails, the recording of the session is saved. A recording contains
-everything that clients sent, including values and passwords.
+If it fails, the recording of the session is saved. Only you can read the file,
+which contains everything that clients sent, including values and passwords.
 
-With --strict, the script is part of the test. If one of its commands fails, up
-stops COMMAND and exits with status 1. It also exits with 1 if COMMAND succeeds
-before the script has finished. Write "! cmd" or "cmd || true" for a command that
-must or may fail.
+The script is part of the test. If one of its commands fails, up stops COMMAND
+and exits with status 1. It also exits with 1 if COMMAND succeeds before the
+script has finished. Write "! cmd" or "cmd || true" for a command that must or
+may fail. A warning fails the run too, unless --allow names it:
+
+` + strict.Help(up.Warnings) + `
 
 With --snapshot, the members start with the data of a backup, so that real tools
-can read it. No recording is saved unless you pass --record.
+can read it. They require TLS, which keeps other users of this machine out. No
+recording is saved unless you pass --record.
 
 With --exercise, COMMAND is your solution to a programming exercise. up injects
 the exercise's faults, prints the result and saves the recording. The exit status
 is 0 only if every step passes.`,
 		Example: `  quorumlab up --members 3
   quorumlab up --tls -- etcdctl endpoint health
-  quorumlab up --strict --script faults.sh -- go test ./...
+  quorumlab up --script faults.sh -- go test ./...
   quorumlab up --snapshot backup.db.gz -- etcdctl get /app/ --prefix
   quorumlab up --exercise exact-counter -- go run .`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) > 0 && cmd.ArgsLenAtDash() != 0 {
 				return fmt.Errorf("unexpected argument %q; put -- before a command, or pass a script with --script", args[0])
+			}
+			if len(args) == 0 && cmd.ArgsLenAtDash() == 0 {
+				return errors.New("expected a COMMAND after --")
 			}
 			o.command = args
 			return o.run(cmd, source)
@@ -105,14 +110,15 @@ is 0 only if every step passes.`,
 	cli.EtcdVersionFlag(&o.etcd, flags)
 	cli.SiteFlags(&o.sites, flags)
 	o.engine.register(flags)
-	o.snapshot.register(flags)
+	cli.SnapshotFlags(&o.snapshot.file, &o.snapshot.Options, flags, "serve the data of the etcd snapshot in `FILE`")
 	flags.Uint64Var(&o.seed, "seed", 1, "random seed for the simulation")
 	flags.IntVar(&o.port, "port", 0, fmt.Sprintf(
 		"`PORT` of the page; member N listens on PORT+N (default %d, or the next free block of ten)", up.DefaultPort))
-	flags.BoolVar(&o.tls, "tls", false, "require TLS and client certificates, which up writes to a temporary directory")
-	flags.StringVar(&o.script, "script", "", "run the lab commands in `FILE`, in real time, once the cluster is ready")
-	flags.BoolVar(&o.strict, "strict", false, cli.StrictUsage)
-	flags.StringVar(&o.record, "record", "", "write the recording to `FILE` when the session ends")
+	flags.BoolVar(&o.tls, "tls", false,
+		"require TLS and client certificates, which up writes to a temporary directory (default true with --snapshot)")
+	cli.NameFlag(&o.script, flags, "script", "run the lab commands in `FILE`, in real time, once the cluster is ready")
+	flags.BoolVar(&o.strict, "strict", true, "fail on a script that fails or does not finish, and on any warning that is not allowed")
+	cli.NameFlag(&o.record, flags, "record", "write the recording to `FILE` when the session ends")
 	flags.StringVar(&o.exercise, "exercise", "",
 		"grade COMMAND as an attempt at the programming exercise with this `ID`, or in a workshop's assignment file")
 	flags.StringSliceVar(&o.folders, "exercises", nil, "directories of exercises to load in addition to the built-in ones")
@@ -127,31 +133,15 @@ func (o *upOptions) check() error {
 	if o.script == "-" {
 		return errors.New("--script: expected a file; without a COMMAND, up already reads standard input")
 	}
-	if o.strict && o.script == "" {
-		return errors.New("--strict requires --script FILE")
+	if o.seed > recording.MaxSeed {
+		return fmt.Errorf("--seed: %d is larger than %d", o.seed, uint64(recording.MaxSeed))
 	}
 	if len(o.command) > 0 {
 		if _, err := exec.LookPath(o.command[0]); err != nil {
-			return err
+			return fmt.Errorf("cannot run %.200q: %w", o.command[0], errors.Unwrap(err))
 		}
 	}
-	if o.record == "" {
-		return nil
-	}
-	if info, err := os.Stat(o.record); err == nil && info.IsDir() {
-		return fmt.Errorf("--record: %s is a directory", o.record)
-	} else if err == nil {
-		for what, file := range map[string]string{"script": o.script, "assignment": o.exercise} {
-			if input, err := os.Stat(file); err == nil && os.SameFile(info, input) {
-				return fmt.Errorf("--record: %s is the %s", o.record, what)
-			}
-		}
-		return nil
-	}
-	if err := os.WriteFile(o.record, nil, 0o600); err != nil {
-		return fmt.Errorf("--record: %w", err)
-	}
-	return os.Remove(o.record)
+	return console.CheckWritable("--record", o.record, o.script, o.exercise, o.snapshot.file)
 }
 
 func (o *upOptions) world() recording.World {
@@ -170,7 +160,7 @@ func (o *upOptions) world() recording.World {
 }
 
 func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
-	if err := cmp.Or(o.checkSnapshot(cmd.Flags()), o.checkExercise(cmd), o.engine.check(), o.check()); err != nil {
+	if err := cmp.Or(o.checkSnapshot(cmd.Flags()), o.checkExercise(cmd), o.checkAllowed(), o.engine.check(), o.check()); err != nil {
 		return err
 	}
 	if err := o.placed.SetEtcd(o.etcd); err != nil {
@@ -181,7 +171,9 @@ func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 		return err
 	}
 	o.members = o.placed.Members
+	o.tls = o.tls || o.impliesTLS(cmd.Flags())
 	r := &upRun{upOptions: o, cmd: cmd, errs: cmd.ErrOrStderr()}
+	r.interactive = len(o.command) == 0 && cli.IsTyped(cmd, nil)
 	if o.script != "" {
 		script, err := cli.OpenScript(cmd, []string{o.script})
 		if err != nil {
@@ -204,7 +196,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 	}
 	r.terminal = up.NewTerminal(transcript)
 	options.BasePort, options.OnShell, options.Warn = listener.Addr().(*net.TCPAddr).Port, r.terminal.See, r.warn
-	if o.strict {
+	if o.strict && o.script != "" {
 		r.test = strict.New(o.script)
 		options.OnShell = func(e *event.Event) { r.test.See(e); r.terminal.See(e) }
 	}
@@ -242,7 +234,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 		if failed := saveSession(r.errs, o.record, r.session.Recording()); err == nil {
 			return failed
 		} else if failed != nil {
-			r.warn(failed.Error())
+			fmt.Fprintln(r.errs, "quorumlab:", failed)
 		}
 	} else if err != nil {
 		fmt.Fprintln(r.errs, "Nothing was saved, because a recording would contain the snapshot. To save one, pass --record FILE.")
@@ -273,11 +265,7 @@ func saveSession(out io.Writer, file string, recorded up.Recorded) error {
 		name = recorded.Exercise.ID
 	}
 	file = cmp.Or(file, fmt.Sprintf("%s-%s-%d.json", name, time.Now().Format("20060102-150405"), os.Getpid()))
-	text, err := plainjson.Marshal(&recorded.Recording) // escapes could take the file beyond the size that was counted
-	if err != nil {
-		return err
-	}
-	if err := os.WriteFile(file, append(text, '\n'), 0o600); err != nil {
+	if err := console.WriteRecording(file, &recorded.Recording); err != nil {
 		return fmt.Errorf("cannot save the recording: %w", err)
 	}
 	part := "the session"

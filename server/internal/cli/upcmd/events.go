@@ -5,6 +5,8 @@ import (
 	"os"
 	"strings"
 	"time"
+
+	"quorumlab/server/internal/console"
 )
 
 // saveRecentEvents complements the recording of a failed session, if that ends before the failure.
@@ -18,8 +20,8 @@ func (r *upRun) saveRecentEvents() {
 		name = strings.TrimSuffix(r.record, ".json")
 	}
 	file := name + ".events.jsonl"
-	if err := os.WriteFile(file, r.session.RecentEvents(), 0o600); err != nil {
-		r.warn("cannot save the recent events: " + err.Error())
+	if err := console.WritePrivate(file, r.session.RecentEvents()); err != nil {
+		fmt.Fprintln(r.errs, "quorumlab: cannot save the recent events:", err) // the run has failed already
 		return
 	}
 	fmt.Fprintf(r.errs, "Saved the latest faults, elections and failed requests to %s, as one JSON event per line.\n", file)

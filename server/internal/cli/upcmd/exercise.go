@@ -34,6 +34,8 @@ func (o *upOptions) checkExercise(cmd *cobra.Command) error {
 		return errors.New("--etcd-version cannot be used with an exercise, which defines its own cluster")
 	case changed("members") || changed("tls") || changed("script"):
 		return errors.New("--members, --tls and --script cannot be used with --exercise, which has its own cluster and faults")
+	case changed("strict") || changed("allow"):
+		return errors.New("--strict and --allow cannot be used with --exercise, whose result is the exit status")
 	case o.isAssignment() && changed("seed"):
 		return errors.New("--seed cannot be used with an assignment, which has its own")
 	case len(o.command) == 0:

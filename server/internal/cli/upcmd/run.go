@@ -14,6 +14,7 @@ import (
 	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/savedtext"
 	"quorumlab/server/host"
 	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/strict"
@@ -28,11 +29,12 @@ type upRun struct {
 	session  *up.Session
 	terminal *up.Terminal
 	lines    io.Reader    // of the script; nil if there is none
-	test     *strict.Test // nil without --strict
+	test     *strict.Test // nil without a script, or with --strict=false
 	env      []string
-}
+	warnings warnings
 
-func (r *upRun) warn(text string) { fmt.Fprintln(r.errs, "quorumlab: warning:", text) }
+	interactive bool // there is no command, and a person types at a terminal
+}
 
 // supervise runs the cluster, the script and the command or the terminal, until the session is over.
 func (r *upRun) supervise() error {
@@ -70,10 +72,10 @@ func (r *upRun) supervise() error {
 	} else if failed != nil {
 		return failed
 	}
-	return r.strictResult(err)
+	return r.result(err)
 }
 
-// runScript warns of everything that could leave a command untested by the faults that its author intended.
+// runScript runs the script as a test. With --strict=false, it only notes what fails.
 func (r *upRun) runScript(ctx context.Context) {
 	if r.lines == nil {
 		return
@@ -83,10 +85,10 @@ func (r *upRun) runScript(ctx context.Context) {
 		return
 	}
 	err := r.terminal.Script(ctx, r.session, r.lines, func(line, status int) {
-		r.warn(fmt.Sprintf("%s: line %d exited with status %d", r.script, line, status))
+		r.note(fmt.Sprintf("%s: line %d exited with status %d", r.script, line, status))
 	})
 	if err != nil {
-		r.warn(r.script + ": " + strings.Replace(err.Error(), context.Canceled.Error(), "the session ended first", 1))
+		r.note(r.script + ": " + strings.Replace(err.Error(), context.Canceled.Error(), "the session ended first", 1))
 	}
 }
 
@@ -154,23 +156,23 @@ func statusOf(err error) error {
 func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, script <-chan struct{}) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	in := r.cmd.InOrStdin()
-	typed := in == os.Stdin && isatty.IsTerminal(os.Stdin.Fd())
 	defer r.terminal.Release()
 	go func() {
 		if <-script; ctx.Err() != nil || r.test.Err() != nil {
 			return
 		}
 		var err error
-		if typed {
+		if r.interactive {
 			defer stop()
 			fmt.Fprintln(r.errs, "Type `lab help` for the faults. Ctrl+D stops the cluster.")
 			err = r.terminal.Interact(ctx, r.session, os.Stdin)
 		} else {
-			err = r.terminal.Script(ctx, r.session, in, func(int, int) {})
+			err = r.terminal.Script(ctx, r.session, savedtext.NewReader(r.cmd.InOrStdin()), func(line, status int) {
+				r.warn(up.WarnFailedCommand, fmt.Sprintf("standard input: line %d exited with status %d", line, status))
+			})
 		}
 		if err != nil && ctx.Err() == nil {
-			r.warn("standard input: " + err.Error())
+			r.warn(up.WarnIgnoredInput, "standard input: "+err.Error())
 		}
 	}()
 	for {

@@ -1,13 +1,12 @@
 package upcmd
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
-	"strings"
+	"slices"
 	"syscall"
 	"time"
 
@@ -17,39 +16,32 @@ import (
 	"quorumlab/internal/dbcheck"
 	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
-	"quorumlab/lab/recording"
 	"quorumlab/server/internal/backupfile"
-	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
 	"quorumlab/server/internal/up"
 )
 
 // upSnapshot is `quorumlab up --snapshot` and the flags that go with it.
 type upSnapshot struct {
-	file, entry   string
-	skipHashCheck bool
-}
-
-func (s *upSnapshot) register(flags *pflag.FlagSet) {
-	flags.StringVar(&s.file, "snapshot", "", "serve the data of the etcd snapshot in `FILE`, "+cli.SnapshotFormats)
-	flags.StringVar(&s.entry, backupfile.EntryFlag, "", cli.SnapshotEntryUsage)
-	flags.BoolVar(&s.skipHashCheck, "skip-hash-check", false,
-		"restore a snapshot although its checksum is wrong, cut off or followed by other bytes")
+	file string
+	backupfile.Options
 }
 
 // checkSnapshot refuses the flags that need a snapshot, or that cannot be used with one.
 func (o *upOptions) checkSnapshot(flags *pflag.FlagSet) error {
 	switch {
-	case !flags.Changed("snapshot") && (flags.Changed(backupfile.EntryFlag) || o.snapshot.skipHashCheck):
-		return errors.New("--snapshot-entry and --skip-hash-check require --snapshot")
-	case !flags.Changed("snapshot"):
-		return nil
 	case o.snapshot.file == "":
-		return errors.New("--snapshot: expected a file")
+		return o.snapshot.CheckUnused()
 	case flags.Changed("exercise"):
 		return errors.New("--snapshot cannot be used with --exercise, which has its own cluster")
 	}
-	return backupfile.CheckNotOverwritten(o.snapshot.file, o.record)
+	return nil
+}
+
+// impliesTLS reports whether TLS is on only because, without client certificates, the members' ports would give the
+// snapshot to every user of the machine.
+func (o *upOptions) impliesTLS(flags *pflag.FlagSet) bool {
+	return o.snapshot.file != "" && !flags.Changed("tls")
 }
 
 // savesAfter reports whether a session that ended with an error, or without one, is written to a file.
@@ -75,16 +67,13 @@ func (r *upRun) start(lab up.Lab, options up.Options) (*up.Session, error) {
 
 func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Options) (*up.Session, error) {
 	name := r.snapshot.file
-	file, err := backupfile.Read(ctx, name, r.snapshot.entry, "--"+backupfile.EntryFlag, recording.MaxSnapshotBytes)
+	file, report, err := r.snapshot.Load(ctx, name)
 	if err != nil {
 		return nil, err
 	}
-	report, err := dbcheck.Check(ctx, bytes.NewReader(file), int64(len(file)), nil)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	if err := r.snapshot.checkDamage(report); err != nil {
-		return nil, err
+	if i := slices.IndexFunc(report.Warnings, isNoChecksum); i >= 0 && !r.snapshot.SkipHashCheck { // as etcdutl would
+		return nil, fmt.Errorf("%s cannot be restored:\n  %s\n  To use the data anyway, pass --skip-hash-check.",
+			name, report.Warnings[i].Message)
 	}
 	if err := backupfile.FitVersion(&options.World, r.etcd != "", report); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
@@ -100,60 +89,51 @@ func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Option
 	progress := &stages{out: r.errs}
 	options.Restore = &up.Restore{
 		File: file, SkipHashCheck: report.Checksum != dbcheck.ChecksumValid, Record: r.record != "", Progress: progress.begin,
-		Accept: func(imported *event.Event) error { return backupfile.CheckFit(name, imported, options.World.Size()) },
+		ExportCertificates: r.impliesTLS(r.cmd.Flags()),
+		Accept:             func(imported *event.Event) error { return backupfile.CheckFit(name, imported, options.World.Size()) },
 	}
 	session, err := up.Start(ctx, lab, options)
 	progress.end()
 	if err != nil {
 		return nil, err
 	}
-	for _, warning := range r.restoreWarnings(report) {
-		r.warn(warning)
+	for _, note := range r.restoreNotes(report) {
+		r.note(note)
 	}
 	return session, nil
 }
 
-// checkDamage refuses what etcdutl would refuse, except a file without a checksum, in which nothing is known to be wrong.
-func (s *upSnapshot) checkDamage(report *dbcheck.Report) error {
-	if report.Intact || report.Readable() && s.skipHashCheck {
-		return nil
-	}
-	problems := backupfile.ProblemsOf(report)
-	if report.Readable() {
-		problems = append(problems, "To serve the data anyway, pass --skip-hash-check.")
-	}
-	return fmt.Errorf("%s cannot be restored:\n  %s", s.file, strings.Join(problems, "\n  "))
-}
+func isNoChecksum(w dbcheck.Finding) bool { return w.Kind == dbcheck.KindNoChecksum }
 
-// restoreWarnings lists what a restored cluster does that its user may not expect. A real one does the same.
-func (o *upOptions) restoreWarnings(report *dbcheck.Report) (warnings []string) {
+// restoreNotes lists what a restored cluster does that its user may not expect. A real one does the same.
+func (o *upOptions) restoreNotes(report *dbcheck.Report) (notes []string) {
 	switch report.Checksum {
 	case dbcheck.ChecksumAbsent:
-		warnings = append(warnings, "the file has no checksum, so a damaged value would go unnoticed")
+		notes = append(notes, "the file has no checksum, so a damaged value would go unnoticed")
 	case dbcheck.ChecksumUnusable:
-		warnings = append(warnings, "the file's checksum is cut off or followed by other bytes, but the data is unchanged")
+		notes = append(notes, "the file's checksum is cut off or followed by other bytes, but the data is unchanged")
 	case dbcheck.ChecksumMismatch:
-		warnings = append(warnings, "the file's checksum is wrong, so any key or value may be damaged")
+		notes = append(notes, "the file's checksum is wrong, so any key or value may be damaged")
 	}
 	if report.AuthEnabled {
-		certificate := "start up with --tls, and use its root.crt and root.key"
+		note := "authentication is enabled. Log in as one of the snapshot's users"
 		if o.tls {
-			certificate = "use root.crt and root.key, in the directory of client.crt"
+			note += ", or use root.crt and root.key, in the directory of client.crt"
 		}
-		warnings = append(warnings, "authentication is enabled. Log in as one of the snapshot's users, or "+certificate)
+		notes = append(notes, note)
 	}
 	if len(report.Alarms) > 0 {
-		warnings = append(warnings, fmt.Sprintf("the snapshot has a %s alarm, so writes fail until you run "+
+		notes = append(notes, fmt.Sprintf("the snapshot has a %s alarm, so writes fail until you run "+
 			"`etcdctl alarm disarm`", report.Alarms[0].Type))
 	}
 	if report.Leases > 0 {
-		warnings = append(warnings, fmt.Sprintf("the snapshot has %s, whose keys are deleted one TTL from now. Until a "+
+		notes = append(notes, fmt.Sprintf("the snapshot has %s, whose keys are deleted one TTL from now. Until a "+
 			"compaction, `etcdctl get --rev %d` still reads them", console.Count(int(report.Leases), "lease"), restoredRevision(report)))
 	}
 	if o.record != "" {
-		warnings = append(warnings, o.record+" will contain the whole snapshot, with its values, history and password hashes")
+		notes = append(notes, o.record+" will contain the whole snapshot, with its values, history and password hashes")
 	}
-	return warnings
+	return notes
 }
 
 // restoredRevision is newer than the last record if a compaction has removed the latest deletions.

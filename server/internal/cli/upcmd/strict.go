@@ -1,37 +1,40 @@
 package upcmd
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"os/exec"
 	"syscall"
 	"time"
+
+	"quorumlab/server/internal/up"
 )
 
 // cleanupTime is how long the command of `up` may take to exit after its script has failed.
 const cleanupTime = 5 * time.Second
 
-// strictResult combines the end of the command with that of the script. A command that failed by itself keeps its
-// status, because it is usually the reason that the script did not finish.
-func (r *upRun) strictResult(command error) error {
-	if r.test == nil {
-		return command
-	}
-	when := "before the session ended"
-	if len(r.command) > 0 {
-		when = "before " + r.command[0] + " exited"
-	}
-	script := r.test.Result(when)
-	if command == nil {
-		if script == nil && r.session.Unnoticed() {
-			r.warn("no client got a response after the script's first fault")
+// result combines the end of the command with that of the script, and with the warnings. A command that failed by
+// itself keeps its status, because it is usually the reason that the script did not finish.
+func (r *upRun) result(command error) error {
+	var script error
+	if r.test != nil {
+		when := "before the session ended"
+		if len(r.command) > 0 {
+			when = "before " + r.command[0] + " exited"
 		}
-		return script
+		script = r.test.Result(when)
 	}
-	if script != nil {
+	if command != nil && script != nil {
 		fmt.Fprintln(r.errs, "quorumlab:", script)
 	}
-	return command
+	if err := cmp.Or(command, script); err != nil {
+		return err
+	}
+	if r.script != "" && r.session.Unnoticed() {
+		r.warn(up.WarnUnnoticedFault, "no client got a response after the script's first fault")
+	}
+	return r.warnings.err()
 }
 
 // stopCommand asks a command to exit while the cluster still runs, and then kills what is left of it.
