@@ -44,7 +44,7 @@ func TestUpKeysFollowFromTheSecretAndNotFromTheSeed(t *testing.T) {
 	if !slices.Contains(own, key) {
 		t.Error("the replay does not have the session's key")
 	}
-	rec.World.Secret = "" // all that another user knows
+	rec.World.Secret = strings.Repeat("0", len(secret)) // another user can know everything else
 	if err := console.WriteRecording(file, rec); err != nil {
 		t.Fatal(err)
 	}

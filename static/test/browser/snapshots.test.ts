@@ -83,7 +83,7 @@ test("a downloaded snapshot is restored, stays out of storage, and is shared wit
   assert.equal(await page.getByText("6042secret").count(), 0);
 
   await chooseSnapshot(page, Buffer.concat([file.subarray(0, -32), Buffer.alloc(32)]));
-  await button("Open the snapshot").click();
+  await button("Open it anyway").click();
   await page.getByText("Its checksum is wrong").waitFor();
   assert.doesNotMatch(await page.locator(".snapshots").innerText(), /expected sha256/);
 });
