@@ -16,3 +16,15 @@ func TestSitesOfACluster(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+func TestSettingsOfAClusterThatWouldHaveNoEffect(t *testing.T) {
+	for settings, want := range map[string]string{
+		`sites: [east=3], rtt: 30ms`:          "there is only one",
+		`topology: stacked, data: kubernetes`: "data: remove this field",
+	} {
+		_, err := Load(Folder{FS: folder(withYAML("latency: 20ms", settings))})
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v", settings, err)
+		}
+	}
+}

@@ -334,6 +334,9 @@ func (y *yamlReader) cluster() value {
 		case w.Topology == "" && n.Kind == yaml.MappingNode && !slices.ContainsFunc(n.Content, func(one *yaml.Node) bool { return one.Value == "members" || one.Value == "topology" }):
 			y.mistake(n, "a cluster must set members or topology")
 		}
+		if w.Topology != "" && w.Data != "" {
+			y.mistake(n, "data: remove this field, because the API server of a topology writes its own")
+		}
 		if err := w.SetEtcd(etcd); err != nil {
 			y.mistake(n, "etcd: %v", err)
 		}
