@@ -62,7 +62,7 @@ lab resolve --wait 30s ` + causes[0].ID + `
 }
 
 func TestInvalidIncidentNumbers(t *testing.T) {
-	for _, number := range []string{"", "0", "-1", "x", "1.5", "1000000000"} {
+	for _, number := range []string{"0", "-1", "x", "1.5", "1000000000"} {
 		_, _, err := quorumlab(t, "", "play", "--incident", number)
 		if err == nil || !strings.HasPrefix(err.Error(), "--incident: expected a number from 1") {
 			t.Errorf("%q: got %v", number, err)

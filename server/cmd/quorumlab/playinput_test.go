@@ -22,6 +22,7 @@ func TestFlagsWithoutEffectAreRefused(t *testing.T) {
 		"play --exercise split-six --on m1":              "--on cannot be used with --exercise",
 		"play --exercise split-six --learner a --seed 2": "--seed cannot be used with --learner",
 		"play --topology kubeadm --data kubernetes":      "--data cannot be used with --topology",
+		"play --exercise=":                               "--exercise is empty",
 		"play --learner a":                               "--learner requires --exercise",
 		"play --exercises .":                             "add --exercise ID",
 		"play --members 0":                               "--members 0: expected 1 to 9",

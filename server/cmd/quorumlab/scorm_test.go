@@ -95,11 +95,11 @@ func TestSCORMFlagErrors(t *testing.T) {
 	for want, args := range map[string][]string{
 		"--module requires --scorm":            {"--out", dir, "--module", "cka-recovery"},
 		"--module and --track cannot":          {"--scorm", file, "--track", "cka", "--module", "cka-recovery"},
-		"--module: expected the ID":            {"--scorm", file, "--module", ""},
+		"--module is empty":                    {"--scorm", file, "--module", ""},
 		"--track requires --scorm":             {"--out", dir, "--track", "raft"},
 		"--scorm and --out cannot be combined": {"--scorm", file, "--out", dir},
 		"--url does not apply to --scorm":      {"--scorm", file, "--url", "https://example.org"},
-		"--track: expected the ID of a track":  {"--scorm", file, "--track", ""},
+		"--track is empty":                     {"--scorm", file, "--track", ""},
 		"a file name that ends in .zip":        {"--scorm", "--track=raft"},
 
 		`--track: unknown track "none"; the tracks are raft, consensus, cka, production`: {"--scorm", file, "--track", "none"},

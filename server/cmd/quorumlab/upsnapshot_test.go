@@ -125,7 +125,7 @@ func TestUpRefusesASnapshotBeforeStarting(t *testing.T) {
 		"anyway, pass --skip-hash-check":   {"--snapshot", tempFileOf(t, file)},
 		"checksum is cut off":              {"--snapshot", short},
 		"has no checksum":                  {"--snapshot", tempFileOf(t, file[:len(file)-32])},
-		"the name is empty":                {"--snapshot", ""},
+		"--snapshot is empty":              {"--snapshot", ""},
 		"does not read standard input":     {"--snapshot", "-"},
 		"select one with --snapshot-entry": {"--snapshot", zipOf(t, map[string][]byte{"a.db": file, "b.db": file})},
 	} {

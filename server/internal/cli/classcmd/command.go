@@ -63,10 +63,7 @@ func Command() *cobra.Command {
 	cmd.Args, cmd.RunE = cli.NoArgs, showHelp
 	var folder, base string
 	database := cli.DatabaseFlag(cmd.PersistentFlags())
-	cmd.PersistentPreRunE = func(cmd *cobra.Command, _ []string) error {
-		empty := cli.RefuseEmpty(cmd.Flags(), "data", "database", "url", "from", "to")
-		return cmp.Or(empty, cli.CheckLocation(folder, database()))
-	}
+	cmd.PersistentPreRunE = func(*cobra.Command, []string) error { return cli.CheckLocation(folder, database()) }
 	with := func(run storeCommand) func(*cobra.Command, []string) error {
 		return func(cmd *cobra.Command, args []string) (err error) {
 			store, err := openStore(cmd.Context(), folder, database())

@@ -112,6 +112,7 @@ func platformFlags(cmd *cobra.Command) func(*lti.Platform) {
 	flags.String("token-url", "", "`URL` of the access token endpoint of the LMS")
 	flags.String("key-set-url", "", "`URL` of the public keys of the LMS")
 	flags.String("audience", "", "`AUDIENCE` of access token requests (default: --token-url)")
+	cli.AllowEmpty(flags, "name", "audience")
 	allowed := flags.StringSlice("deployment", nil, "accept launches from the deployment with this `ID`")
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		// Without a deployment, a registration would accept that of the first launch.

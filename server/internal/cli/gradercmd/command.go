@@ -45,9 +45,6 @@ grader takes them over within about a minute after --grading-timeout has passed.
 	monitoring.Register(cmd)
 	database := cli.DatabaseFlag(cmd.Flags())
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		if err := cli.RefuseEmpty(cmd.Flags(), "database", "checkpoints", "metrics-addr"); err != nil {
-			return err
-		}
 		if err := options.Validate(); err != nil {
 			return err
 		}

@@ -60,8 +60,8 @@ queries until it steps down. prove accepts those answers even if they are stale.
 		Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			p.out, p.progress = cmd.OutOrStdout(), cmd.ErrOrStderr()
-			if p.seeds < 1 || p.jobs < 1 {
-				return fmt.Errorf("--seeds and --jobs: expected 1 or more")
+			if err := cli.CheckSeeds(p.first, p.seeds, p.jobs); err != nil {
+				return err
 			}
 			if err := p.options.Check(); err != nil {
 				return fmt.Errorf("--%w", err)

@@ -2,7 +2,6 @@
 package servecmd
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -98,8 +97,7 @@ server can tell clients apart.`,
   curl -d @run.json -H 'Content-Type: application/json' http://127.0.0.1:8080/api/v1/verdicts`,
 		Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			empty := cli.RefuseEmpty(cmd.Flags(), "addr", "url", "data", "database", "checkpoints", "metrics-addr", "oidc-issuer")
-			if err := cmp.Or(empty, cli.CheckLocation(data, database())); err != nil {
+			if err := cli.CheckLocation(data, database()); err != nil {
 				return err
 			}
 			hasWorkshops := data != "" || database() != ""

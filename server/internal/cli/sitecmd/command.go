@@ -51,14 +51,10 @@ func Command() *cobra.Command {
 				return errors.New("--url does not apply to --scorm: a package works at any address")
 			case tracked && !packaged:
 				return errors.New("--track requires --scorm: a static site always has every track")
-			case tracked && track == "":
-				return errors.New("--track: expected the ID of a track; omit the flag to package the whole course")
 			case hasModule && !packaged:
 				return errors.New("--module requires --scorm: a static site always has every module")
 			case hasModule && tracked:
 				return errors.New("--module and --track cannot be combined: a module's ID is enough")
-			case hasModule && module == "":
-				return errors.New("--module: expected the ID of a module; omit the flag to package the whole course")
 			case packaged:
 				return writePackage(cmd, archive, build.Packaging{Track: track, Module: module}, dir)
 			case out == "":

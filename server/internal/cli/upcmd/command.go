@@ -116,9 +116,9 @@ is 0 only if every step passes.`,
 		"`PORT` of the page; member N listens on PORT+N (default %d, or the next free block of ten)", up.DefaultPort))
 	flags.BoolVar(&o.tls, "tls", false,
 		"require TLS and client certificates, which up writes to a temporary directory (default true with --snapshot)")
-	cli.NameFlag(&o.script, flags, "script", "run the lab commands in `FILE`, in real time, once the cluster is ready")
+	flags.StringVar(&o.script, "script", "", "run the lab commands in `FILE`, in real time, once the cluster is ready")
 	flags.BoolVar(&o.strict, "strict", true, "fail on a script that fails or does not finish, and on any warning that is not allowed")
-	cli.NameFlag(&o.record, flags, "record", "write the recording to `FILE` when the session ends")
+	flags.StringVar(&o.record, "record", "", "write the recording to `FILE` when the session ends")
 	flags.StringVar(&o.exercise, "exercise", "",
 		"grade COMMAND as an attempt at the programming exercise with this `ID`, or in a workshop's assignment file")
 	flags.StringSliceVar(&o.folders, "exercises", nil, "directories of exercises to load in addition to the built-in ones")

@@ -118,7 +118,7 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
     }
     history.replaceState(history.state, "", address);
     const lines = link.refused.map(({ name, value, why }) => refusedLink.setting(name, value, why));
-    void ask({ title: refusedLink.title, text: lines.join(" ") });
+    void ask({ title: refusedLink.title, text: lines.join("\n\n") });
   }
   sandbox.show = (world) => {
     if (world !== undefined && world.topology === undefined) {
