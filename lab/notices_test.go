@@ -126,6 +126,7 @@ func moments() []moment {
 			"^lab: .*rotation.*\n.*system:node:controlplane"},
 		{"Probes of etcd", kube, `sed -i s/metrics-urls=http/metrics-urls=https/ /etc/kubernetes/manifests/etcd.yaml
 			sleep 12; crictl logs $(crictl ps -q --name etcd)`, "does not simulate TLS in probes"},
+		{"Container logs", kube, "rm -r /var/log", "^lab: .*deleting container logs"},
 		{"`crictl images`", kube, "crictl images", " -\nlab: .*image sizes"},
 		{"`apt` installs etcd 3.5", bare, "apt-get install -y etcd-client", "^lab: Ubuntu 24.04 packages etcd 3.4"},
 		{"`kubeadm` has the commands", bare, "wget -q https://dl.k8s.io/v1.36.0/bin/linux/amd64/kubeadm; chmod +x kubeadm; ./kubeadm join -h",

@@ -92,6 +92,9 @@ func rmUtility(p *Process) int {
 				name = path.Join(name, strings.TrimPrefix(kept.Path, p.Path(name)))
 			}
 			code = p.Fail("cannot remove '%s': %s", name, files.Reason(err))
+			if errors.Is(err, files.ErrNotPermitted) && strings.HasPrefix(p.Path(name), "/var/log/") {
+				p.Notice("the lab does not simulate deleting container logs, so it has kept the whole directory")
+			}
 		} else if o.has('v') {
 			fmt.Fprintf(p.Stdout, "removed '%s'\n", name)
 		}
