@@ -172,13 +172,13 @@ for (const [width, height] of STAGES) {
 }
 
 test("the sandbox reads sites as the command line does", () => {
-  assert.deepEqual(withSites({ members: 3 }, { site: "east=2, cloud = m2, m6", rtt: "0.5 s, cloud,east=4ms" }), {
+  assert.deepEqual(withSites({ members: 3 }, { site: "east=2, cloud = m2, m6", rtt: "0.5 s, cloud,cloud=4ms" }), {
     members: 6,
     sites: [
       { name: "east", machines: ["m1", "m3"] },
       { name: "cloud", machines: ["m2", "m6"] },
     ],
-    roundTrips: [{ micros: 500_000 }, { between: ["cloud", "east"], micros: 4000 }],
+    roundTrips: [{ micros: 500_000 }, { between: ["cloud", "cloud"], micros: 4000 }],
   });
   for (const preset of Object.values(sitePresets)) {
     checkWorld(withSites({ members: 3 }, preset));

@@ -192,8 +192,10 @@ test("nine members need five votes, and a split vote is told once", () => {
   });
   const run = new Run(5, 1);
   run.type("lab timeouts align", "lab latency 300ms");
+  // The vote can also split after a heal. Another partition would then start a later election than the one to tell.
   run.type(
-    "until lab until 'split_votes >= 1' --timeout 5s; do lab heal; lab until leader; lab partition leader; done",
+    "split() { lab until 'split_votes >= 1' --timeout $1; }",
+    "until split 5s; do lab heal; lab until leader; split 0s || lab partition leader; done",
   );
   run.type("lab latency 5ms", "lab until leader", "lab wait 1s");
   tells(run.walk("election"), ".* candidate … split … won announce settled");
