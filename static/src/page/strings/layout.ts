@@ -54,7 +54,7 @@ export const text = inLocale({
     seeds: "Seeds",
   },
   notWhole: "Enter a whole number.",
-  notMillis: "Enter one number without a thousands separator, and an optional unit, such as 23.4, 1500 ms or 2 s.",
+  notMillis: "Enter a time with no thousands separator and an optional unit, such as 23.4, 1500 ms or 2 s.",
   more: "More settings",
   test: "Test this layout",
   testBoth: "Test both layouts",
