@@ -34,6 +34,9 @@ func OpenScript(cmd *cobra.Command, args []string) (io.ReadCloser, error) {
 		return nil, err
 	}
 	defer file.Close()
+	if info, err := file.Stat(); err == nil && info.IsDir() {
+		return nil, fmt.Errorf("%s is a directory; expected a script", args[0])
+	}
 	text, err := io.ReadAll(savedtext.NewReader(&limitedScript{Reader: file}))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", args[0], err)

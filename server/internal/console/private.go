@@ -36,9 +36,15 @@ func CheckWritable(flag, path string, inputs ...string) error {
 	if path == "" {
 		return nil
 	}
+	if path == "-" {
+		return fmt.Errorf("%s: expected a file, because standard output has the transcript", flag)
+	}
 	existing, err := os.Stat(path)
 	if err == nil && !existing.IsDir() && !existing.Mode().IsRegular() {
 		return nil // opening a pipe would wait for its reader
+	}
+	if out, err := os.Stdout.Stat(); err == nil && os.SameFile(existing, out) {
+		return fmt.Errorf("%s: %s would overwrite standard output", flag, path)
 	}
 	for _, name := range inputs {
 		if input, err := os.Stat(name); err == nil && os.SameFile(existing, input) {

@@ -61,6 +61,7 @@ type Session struct {
 
 	undelivered error // why files of `lab download` were not saved
 	rejected    error // why the lab did not take a line
+	exitStatus  *int  // set once the script has left the outermost shell
 }
 
 // ChooseEtcd applies --etcd-version. Call it before [Session.ReadSnapshot].
@@ -155,6 +156,7 @@ func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader
 		}
 	}
 	p.followTest(&options)
+	p.followExit(&options)
 	player, err := p.start(ctx, module, options)
 	if player == nil {
 		return err
@@ -184,6 +186,9 @@ func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader
 	if player.Exercise() != nil && !(&gradereport.Result{Verdict: player.Verdict()}).Passed() {
 		return ErrNotPassed
 	}
+	if player.Exercise() == nil && p.exitStatus != nil && *p.exitStatus != 0 {
+		return console.ExitStatus(*p.exitStatus)
+	}
 	return nil
 }
 
@@ -197,7 +202,7 @@ func (p *Session) typeScript(player *play.Player, script io.Reader) error {
 		if err := cmp.Or(player.Line(p.fill(lines.Text())), p.rejected); err != nil {
 			return fmt.Errorf("%s: line %d: %w", p.ScriptName, number, err)
 		}
-		if p.Typed && p.explain != "" && player.Decided() {
+		if p.exitStatus != nil || p.Typed && p.explain != "" && player.Decided() {
 			break
 		}
 		p.prompt(player)

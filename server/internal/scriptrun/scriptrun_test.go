@@ -24,6 +24,7 @@ func TestScriptStopsOnlyWhereItMust(t *testing.T) {
 		{name: "a failed command", script: "false\necho $?\n", transcript: "$ false\n$ echo $?\n1\n"},
 		{name: "a failed command in a test", script: "false\necho later\n", strict: true, transcript: "$ false\n",
 			err: "test.sh: line 1: `false` exited with status 1"},
+		{name: "exit", script: "false || exit 3\necho later\n", transcript: "$ false || exit 3\n", err: "exit status 3"},
 		{name: "an open quote", script: "echo 'a\n", err: "the script ended in the middle of a command; look for an unclosed quote, block or here-document"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

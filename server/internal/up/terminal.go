@@ -168,7 +168,7 @@ func (t *Terminal) Script(ctx context.Context, s *Session, script io.Reader, fai
 	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
 		return fmt.Errorf("line %d: the line is longer than %d KiB", number, maxFeedBytes>>10)
 	} else if err != nil {
-		return fmt.Errorf("line %d: %w", number, err)
+		return err
 	}
 	_ = t.awaitPrompt(ctx) // an interrupted command may still be ending
 	t.mu.Lock()

@@ -82,7 +82,7 @@ func newExerciseCommand(source *labsource.Source) *cobra.Command {
 			dir := args[0]
 			id := filepath.Base(filepath.Clean(dir))
 			if !exerciseID.MatchString(id) {
-				return fmt.Errorf("%s: the name must consist of lowercase letters, digits and hyphens, such as "+
+				return fmt.Errorf("%s: the name must consist of lowercase letters, digits and hyphens, and start with a letter, such as "+
 					"lose-a-disk", dir)
 			}
 			if _, err := os.Lstat(dir); err == nil {

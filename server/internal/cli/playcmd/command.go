@@ -30,6 +30,8 @@ func checkFlags(p *scriptrun.Session, cmd *cobra.Command) error {
 		return fmt.Errorf("--members %d: expected 1 to %d", p.World.Members, recording.MaxMembers)
 	case given("workers") && (p.World.Workers < 1 || p.World.Workers > recording.MaxWorkers):
 		return fmt.Errorf("--workers %d: expected 1 to %d", p.World.Workers, recording.MaxWorkers)
+	case given("data") && p.World.Data != recording.Kubernetes:
+		return fmt.Errorf("--data: expected %s, not %.40q", recording.Kubernetes, p.World.Data)
 	case p.Patience <= 0:
 		return fmt.Errorf("--patience %v: expected a positive duration", p.Patience)
 	case given("exercises") && p.Exercise == "" && !given("incident"):
@@ -68,7 +70,7 @@ func Command(source *labsource.Source) *cobra.Command {
 		Long: `play starts a simulated cluster, runs a script (or standard input) in its shell
 line by line, and prints a transcript. Time is simulated, so sleep does not wait
 in real time. The script continues after a command fails. The exit status is 0 if
-the script ran to the end.
+the script ran to the end, or that of its exit command.
 
 With --strict, the script is a test. play stops at the first line in which a
 command fails, and exits with status 1. Write "! cmd" or "cmd || true" for a
