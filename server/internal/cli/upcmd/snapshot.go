@@ -72,7 +72,7 @@ func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Option
 		return nil, err
 	}
 	if i := slices.IndexFunc(report.Warnings, isNoChecksum); i >= 0 && !r.snapshot.SkipHashCheck { // as etcdutl would
-		return nil, fmt.Errorf("%s cannot be restored:\n  %s\n  To use the data anyway, pass --skip-hash-check.",
+		return nil, fmt.Errorf("%s cannot be restored:\n  %s\n  To use the data anyway, pass --skip-hash-check",
 			name, report.Warnings[i].Message)
 	}
 	if err := backupfile.FitVersion(&options.World, r.etcd != "", report); err != nil {
