@@ -55,3 +55,13 @@ func TestRemovalReportsWhatItKept(t *testing.T) {
 		)
 	})
 }
+
+func TestAcceptingInboundDoesNotOpenBothDirections(t *testing.T) {
+	tell(t, 3, func(s *story) {
+		s.expectListed([3]string{"lab firewall m2 2380 drop --inbound", "(inbound only)", "lab firewall m2 2380 accept --inbound"})
+		got := s.types("lab firewall m2 2380 drop", "lab firewall all 2380 accept --inbound; lab status")
+		if !strings.Contains(got, "omit --inbound") || !strings.Contains(got, "firewall of m2: port 2380 is dropped") {
+			t.Errorf("the rule was not kept:\n%s", got)
+		}
+	})
+}

@@ -1,10 +1,13 @@
 package labctl
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/pflag"
+
+	"quorumlab/lab/recording"
 )
 
 var firewallVerb = &verb{
@@ -49,7 +52,15 @@ func (c *call) firewall() error {
 		return usagef("the action must be drop or accept, not %q%s", state, didYouMean(state, []string{"drop", "accept"}))
 	}
 	apply, flag := func(name string, port int) error { return c.world.Firewall(name, port, state == "drop") }, ""
-	if inbound, _ := c.flags.GetBool("inbound"); inbound && state == "drop" {
+	inbound, _ := c.flags.GetBool("inbound")
+	if inbound && state == "accept" && port == recording.PeerPort {
+		for _, m := range c.world.Members() {
+			if slices.Contains(names, m.Name) && slices.Contains(m.Dropped, port) && !m.PeerInboundOnly {
+				return usagef("%s drops both directions, and accept opens both; omit --inbound", m.Name)
+			}
+		}
+	}
+	if inbound && state == "drop" {
 		world, ok := c.world.(interface{ DropInbound(string, int) error })
 		if !ok {
 			return usagef("this cluster does not support --inbound")

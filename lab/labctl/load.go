@@ -52,6 +52,9 @@ func (c *call) load() error {
 	if err != nil {
 		return err
 	}
+	if conns > clients {
+		return usagef("--conns %d needs at least as many clients; add --clients %[1]d", conns)
+	}
 	writes, err := c.bounded("writes", 100_000)
 	if err != nil {
 		return err
@@ -61,7 +64,7 @@ func (c *call) load() error {
 		return err
 	}
 	b := &bench{writes: int64(writes), value: strings.Repeat("x", size)}
-	puts, done := c.writers(min(conns, clients))
+	puts, done := c.writers(conns)
 	defer done()
 	begin := c.Now()
 	var all sync.WaitGroup
