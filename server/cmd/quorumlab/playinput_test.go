@@ -35,6 +35,9 @@ func TestFlagsWithoutEffectAreRefused(t *testing.T) {
 		"play --record s.sh s.sh":                        "would overwrite the input",
 		"play --record missing/run.json s.sh":            "--record: open missing/run.json",
 		"play s.sh s.sh":                                 "wrong number of arguments (2); usage: quorumlab play",
+		"version --lab s.sh":                             "--lab: s.sh is not a WebAssembly file",
+		"play --lab s.sh s.sh":                           "--lab: s.sh is not a WebAssembly file",
+		"snapshot check /dev/zero":                       "/dev/zero: it is a device",
 		"site --lab other.wasm --out public":             "unknown flag: --lab",
 	} {
 		if _, _, err := quorumlab(t, "", strings.Fields(args)...); err == nil || !strings.Contains(err.Error(), want) {

@@ -89,7 +89,7 @@ func TestARunOfAnEarlierReleaseIsJudged_slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, text := range map[string][]byte{
-		file: run, other: []byte("another lab"), unknown: bytes.Replace(run, []byte(rec.Lab), []byte(strings.Repeat("1", 64)), 1),
+		file: run, other: []byte("\x00asm of another lab"), unknown: bytes.Replace(run, []byte(rec.Lab), []byte(strings.Repeat("1", 64)), 1),
 	} {
 		if err := os.WriteFile(name, text, 0o666); err != nil {
 			t.Fatal(err)

@@ -10,10 +10,10 @@ func TestVersionFollowsTheLabHash(t *testing.T) {
 	packageVersion, packageCommit = "20261218.1752", "0123abc"
 	t.Cleanup(func() { packageVersion, packageCommit = "", "" })
 	empty := filepath.Join(t.TempDir(), "lab.wasm")
-	if err := os.WriteFile(empty, nil, 0o666); err != nil {
+	if err := os.WriteFile(empty, []byte("\x00asm"), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	const want = "lab e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855\n" +
+	const want = "lab cd5d4935a48c0672cb06407bb443bc0087aff947c6b864bac886982c73b3027f\n" +
 		"version 20261218.1752\ncommit 0123abc\n"
 	for _, arg := range []string{"version", "--version"} {
 		if out, _, err := quorumlab(t, "", arg, "--lab", empty); err != nil || out != want {

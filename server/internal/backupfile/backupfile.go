@@ -117,8 +117,8 @@ func (o Opener) load(ctx context.Context, in io.Reader, backup *File) error {
 			return nil
 		case info.IsDir():
 			return errors.New("it is a directory; the database of a data directory is its file member/snap/db")
-		case isatty.IsTerminal(file.Fd()):
-			return errors.New("it is a terminal; pass a file, or pipe one in")
+		case info.Mode()&os.ModeCharDevice != 0: // its input might never end
+			return errors.New("it is a device or a terminal; pass a file, or pipe one in")
 		}
 	}
 	copied := o.scratch(backup)

@@ -49,6 +49,9 @@ func Open(dir string) (*Custom, error) {
 	if coursefs.Exists(files, coursefs.YAML(files, OwnFolder+"/"+content.BrandFile)) || own.count() > 0 {
 		return own, nil
 	}
+	if whole := enclosingCourse(dir); whole != "" && own.Lessons == nil && own.Exercises == nil {
+		return nil, fmt.Errorf("--content: %s is only part of a course; pass %s", dir, whole)
+	}
 	_, lessonErr := content.Course(own.Lessons...) // these name the files that are not read
 	_, exerciseErr := ExercisesOf(own)
 	err := fmt.Errorf("--content: %s must contain lessons/NAME/lesson.md or exercises/NAME/exercise.yaml", dir)

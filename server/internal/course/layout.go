@@ -66,3 +66,15 @@ func isForAnotherProgram(files fs.FS, name, courseFile string) bool {
 	}
 	return false
 }
+
+// enclosingCourse returns the course of which dir is the lessons, the exercises or one of either; otherwise "".
+func enclosingCourse(dir string) string {
+	for _, up := range []string{"..", "../.."} {
+		parent := filepath.Join(dir, up)
+		part, _ := filepath.Abs(filepath.Join(dir, path.Dir(up)))
+		if name := filepath.Base(part); name == OwnFolder || name == exercisesDir {
+			return parent
+		}
+	}
+	return ""
+}

@@ -51,6 +51,14 @@ func TestAFileThatWouldNotBeReadIsRefused(t *testing.T) {
 	}
 }
 
+func TestPartOfACourseNamesTheWhole(t *testing.T) {
+	dir := writeCourse(t, map[string]string{"lessons/a/lesson.md": "", "exercises/b/exercise.yaml": ""})
+	for _, part := range []string{"lessons", "exercises/", "lessons/a", "exercises/b"} {
+		_, err := Open(dir + "/" + part)
+		wantError(t, err, "is only part of a course; pass "+dir)
+	}
+}
+
 func TestOtherFilesAreHarmless(t *testing.T) {
 	files := maps.Clone(everySwitch)
 	for _, name := range []string{

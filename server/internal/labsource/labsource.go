@@ -37,6 +37,9 @@ func (s *Source) Wasm() ([]byte, error) {
 		if err != nil {
 			return nil, fmt.Errorf("--lab: %w", err)
 		}
+		if !bytes.HasPrefix(wasm, []byte("\x00asm")) { // some commands only hash the file
+			return nil, fmt.Errorf("--lab: %s is not a WebAssembly file; expected an uncompressed lab.wasm", s.File)
+		}
 		return wasm, nil
 	}
 	embedded, err := site.Embedded()
