@@ -72,6 +72,24 @@ func TestARosterInACodePageWaitsForItsEncoding(t *testing.T) {
 	}
 }
 
+func TestCorrectingTheEncodingKeepsAssignedColumns(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	file := base64.StdEncoding.EncodeToString([]byte("Kim;Rozet\r\nAy\xfee;A7\r\n"))
+	columns := "&skip=1&column-0=Full name&column-1=ID number"
+	page := submitFrom(c, "/people", 200, rosterPath, "encoding=Windows-1252&data="+url.QueryEscape(file)+columns)
+	page = submitFrom(c, rosterPath, 200, rosterPath, hiddenFields(page)+"&encoding=Windows-1254"+columns)
+	ExpectText(t, page, ">Ayşe</th>")
+}
+
+func TestARosterIsEitherAFileOrText(t *testing.T) {
+	c := NewCourse(t, "task="+ExerciseA)
+	status, page := c.Upload(rosterPath, []byte("Ada\n"), "text=Ben&sure=1")
+	if got := namesOf(c); status != 422 || got != "" {
+		t.Errorf("got status %d, and imported %q", status, got)
+	}
+	ExpectText(t, page, "not both")
+}
+
 func TestAnUnreadableRosterReturnsToItsField(t *testing.T) {
 	c := NewCourse(t, "task="+ExerciseA)
 	page := submitFrom(c, "/people", 422, rosterPath, "text=%25PDF-1.7")

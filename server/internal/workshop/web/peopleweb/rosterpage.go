@@ -20,6 +20,9 @@ import (
 // ImportRoster previews an import, or performs one that was confirmed.
 func ImportRoster(c *handler.Call) error {
 	field, data, err := readRoster(c)
+	if form := c.Request().MultipartForm; field == "text" && form != nil && len(form.File["file"]) > 0 {
+		return workshop.InField(field, workshop.Invalid("import either a file or pasted names, not both at once"))
+	}
 	if len(data) > handler.MaxRoster {
 		return workshop.InField(field, handler.ErrRosterTooLarge)
 	} else if err != nil {
@@ -38,10 +41,11 @@ func ImportRoster(c *handler.Call) error {
 		return workshop.InField(field, workshop.Invalid("%v", err))
 	}
 	// The form's columns were detected in the previewed encoding, in which the headings may have been unreadable.
+	// They still apply where this encoding leaves the columns to the user.
 	form := c.Request().Form
 	recoded := form.Has("previewed-encoding") && form.Get("previewed-encoding") != encoding
 	layout, assigned := file.Layout(), false
-	if !recoded {
+	if !recoded || file.Doubt() != nil {
 		layout, assigned = readLayout(form, layout)
 	}
 	preview["Layout"] = describeLayout(file, layout)
