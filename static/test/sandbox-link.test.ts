@@ -20,8 +20,8 @@ const links: [query: string, used: string, refused: RegExp][] = [
   ["machines=kubeadm&members=5", "machines=kubeadm", /^members: The link’s machines/],
   ["data=shop&machines=stacked", "machines=stacked", /^data: The link’s machines/],
   ["members=3&members=5", "members=3&machines=alone", /^members: .* twice/],
-  ["members=3&down=m1&transport=tls", "members=3&machines=alone", /^transport: The link’s case/],
-  ["log=no-leader&members=5", "", /^members: The link’s case/],
+  ["members=3&down=m1&transport=tls", "members=3&machines=alone", /^transport: “down” makes this link a case/],
+  ["log=no-leader&members=5", "", /^members: “log” makes this link a case/],
 ];
 for (const [query, used, refused] of links) {
   test(`each setting of ?${query} is used or refused`, () => {
@@ -30,3 +30,10 @@ for (const [query, used, refused] of links) {
     assert.match(link.refused.map(({ name, why }) => `${name}: ${why}`).join(), refused);
   });
 }
+
+test("settings after # are refused, and a shared run is not", () => {
+  const refused = (fragment: string) =>
+    readLink(new URLSearchParams(), offered, fragment).refused.map(({ name }) => name);
+  assert.deepEqual(refused("#site=east=2&rtt=80ms&members=5"), ["site", "rtt", "members"]);
+  assert.deepEqual(["", "#run=abc&go", "#members"].flatMap(refused), []);
+});

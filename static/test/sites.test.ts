@@ -225,6 +225,7 @@ const refused: [site: string, rtt: string, error: RegExp, world?: World][] = [
   ["a=m1 b=m1", "", /m1 is already in a site/],
   ["", "5ms", /^rtt 5ms: .* needs sites/],
   ["a=1 b=1", "80", /^rtt 80: Use a time with its unit/],
+  ["a=1 b=1", "1,200ms", /^rtt 1,200ms: The comma is ambiguous/],
   ["a=1", "0.08", /^rtt 0.08: Use a time with its unit/],
   ["a=1", "a,b=1ms", /no site “b”/],
   ["a=1", "21s", /from 0.1ms to 20s/],

@@ -15,6 +15,11 @@ const UNITS: readonly (readonly [spelling: RegExp, micros: number])[] = [
   [/^(s|sec|seconds?)$/, 1e6],
 ];
 
+/** In "1,200ms", the comma could group thousands or start the decimals. */
+export function hasAmbiguousComma(time: string): boolean {
+  return /[1-9]\d*,\d{3}\D*$/.test(time);
+}
+
 /**
  * Reads a time such as "23.4 ms", "23,4ms" or "2s", in milliseconds. Returns NaN for other text, for a number without a
  * unit, and for a comma that could group thousands.
@@ -22,7 +27,7 @@ const UNITS: readonly (readonly [spelling: RegExp, micros: number])[] = [
 export function parseMillis(typed: string): number {
   const [, number = "", unit = ""] = /^(-?[\d.,]+)\s*(\p{L}*)$/u.exec(typed.trim().toLowerCase()) ?? [];
   const micros = UNITS.find(([spelling]) => spelling.test(unit))?.[1];
-  if (number === "" || micros === undefined || /[1-9]\d*,\d{3}$/.test(number)) {
+  if (number === "" || micros === undefined || hasAmbiguousComma(number)) {
     return NaN;
   }
   return Math.round(Number(number.replace(",", ".")) * micros) / 1e3;

@@ -33,13 +33,14 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   const demo = openDemo(query);
   const scenario = demo === null ? readScenario(query) : null;
   const optionsOf = (select: HTMLSelectElement): string[] => [...select.options].map(({ value }) => value);
-  const link = readLink(query, {
+  const offered = {
     machines: optionsOf(machines),
     members: optionsOf(size),
     data: optionsOf(keys),
     transport: optionsOf(transport),
     etcd: optionsOf(etcd),
-  });
+  };
+  const link = readLink(query, offered, location.hash);
   const asked = demo?.settings ?? link.settings;
   if (scenario === null) {
     set(machines, asked.get("machines") ?? read("sandbox.machines"));

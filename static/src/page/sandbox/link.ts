@@ -28,8 +28,12 @@ export interface Link {
 }
 
 /** `offered` has the values of each choice in the bar. */
-export function readLink(query: URLSearchParams, offered: Readonly<Record<Choice, readonly string[]>>): Link {
-  const isFixed = query.has("log") || CASE_PARAMETERS.some((name) => query.has(name));
+export function readLink(
+  query: URLSearchParams,
+  offered: Readonly<Record<Choice, readonly string[]>>,
+  fragment = "",
+): Link {
+  const fixedBy = ["log", ...CASE_PARAMETERS].find((name) => query.has(name));
   const topology = topologyOf(query.get("machines")?.trim().toLowerCase() ?? "");
   const settings = new URLSearchParams();
 
@@ -38,8 +42,8 @@ export function readLink(query: URLSearchParams, offered: Readonly<Record<Choice
     if (choice === undefined && !SITES.includes(name)) {
       return refusedLink.unknown([...CHOICES, ...SITES]);
     }
-    if (isFixed && (name !== "members" || query.has("log"))) {
-      return refusedLink.fixedByCase;
+    if (fixedBy !== undefined && (name !== "members" || fixedBy === "log")) {
+      return refusedLink.fixedByCase(fixedBy);
     }
     if (choice === undefined) {
       return null;
@@ -66,6 +70,12 @@ export function readLink(query: URLSearchParams, offered: Readonly<Record<Choice
       settings.append(name, value);
     } else {
       refused.push({ name, value: typed, why });
+    }
+  }
+  // Links to the layout page have the same settings in their fragment.
+  for (const [name, value] of new URLSearchParams(fragment.slice(1))) {
+    if (value !== "" && [...CHOICES, ...SITES].includes(name)) {
+      refused.push({ name, value, why: refusedLink.inFragment });
     }
   }
   // Machines from an earlier visit would override every other setting.

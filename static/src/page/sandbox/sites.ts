@@ -11,7 +11,7 @@ import {
   type Topology,
   type World,
 } from "../../core/recording.ts";
-import { parseMillis, siteName } from "../../core/typedsites.ts";
+import { hasAmbiguousComma, parseMillis, siteName } from "../../core/typedsites.ts";
 import { text } from "../strings/sandbox.ts";
 
 /** Each field holds entries that spaces separate, such as "east=2 cloud=m5,m6" and "80ms east,cloud=4ms". */
@@ -139,7 +139,7 @@ function readRoundTrips(sites: readonly Site[], entries: readonly string[]): Rou
     const [, pair, time = ""] = /^(?:([^=,]+,[^=,]+)=)?([^=]+)$/.exec(entry) ?? [];
     const micros = Math.round(1000 * parseMillis(time));
     if (Number.isNaN(micros)) {
-      fail(text.notARoundTrip);
+      fail(hasAmbiguousComma(time) ? text.ambiguousComma : text.notARoundTrip);
     }
     const between = pair?.split(",").map(siteName) ?? [];
     const unknown = between.find((name) => !sites.some((site) => site.name === name));

@@ -18,7 +18,8 @@ export const refusedLink = inLocale({
   notOffered: (offered: readonly string[]) => `The choices are ${offered.join(", ")}.`,
   twice: "The link has this setting twice.",
   fixedByMachines: "The link’s machines determine this. To choose it, start a cluster with “etcd only”.",
-  fixedByCase: "The link’s case or log message determines the cluster.",
+  fixedByCase: (parameter: string) => `“${parameter}” makes this link a case, which has its own cluster.`,
+  inFragment: "Put the settings of this page after “?”, not after “#”.",
 });
 
 export const text = inLocale({
@@ -57,6 +58,7 @@ export const text = inLocale({
   noMachine: (name: string, machines: readonly string[]) =>
     `There is no machine “${name.slice(0, 40)}”. The machines are ${machines.join(", ")}.`,
   notARoundTrip: "Use a time with its unit, such as 80ms or east,west=4ms. Write a space in a name as a hyphen.",
+  ambiguousComma: "The comma is ambiguous. Leave it out, or use a decimal point.",
   onlyOneSite: (site: string, time: string) =>
     `This applies between sites, and there is only one. For the round trip within it, use ${site},${site}=${time}.`,
   noOtherPair: "Every pair of sites has its own round trip, so this one has no effect.",
