@@ -147,7 +147,7 @@ func (o *options) write(built *build.Built) error {
 		if err := os.RemoveAll(o.out); err != nil {
 			return err
 		}
-		if err := built.Write(o.out); err != nil {
+		if err := built.Write(context.Background(), o.out); err != nil {
 			return err
 		}
 	}

@@ -58,11 +58,14 @@ func TestSiteCheck_slow(t *testing.T) {
 }
 
 func TestSiteArguments(t *testing.T) {
+	t.Chdir(t.TempDir())
 	for line, want := range map[string]string{
 		"site public":              `quorumlab site takes no arguments, but was given "public"`,
 		"site --out check --url x": "--url: expected an address",
-		"site check":               "expected one URL, but got 0 arguments",
-		"site check lab.example":   "expected a URL that starts with http:// or https://",
+		"site --out --url":         "--out has no value before --url",
+		"site --out a --url https://u:secret@lab.example": "--url must not contain a user name or password",
+		"site check":             "expected one URL, but got 0 arguments",
+		"site check lab.example": "expected a URL that starts with http:// or https://",
 	} {
 		if _, _, err := quorumlab(t, "", strings.Fields(line)...); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %s", line, err, want)

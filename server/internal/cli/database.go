@@ -47,7 +47,7 @@ func WithoutPasswords(message string, args []string) string {
 			arg = value
 		}
 		if !strings.HasPrefix(arg, "http") && IsDatabaseURL(arg) && strings.ContainsAny(arg, "@=") {
-			const hidden = "[database URL]"
+			const hidden = "[hidden URL]"
 			message = strings.NewReplacer(strconv.Quote(arg), hidden, arg, hidden, filepath.Clean(arg), hidden).Replace(message)
 		}
 	}

@@ -85,6 +85,10 @@ func refuseEmpty(flags *pflag.FlagSet) (err error) {
 		if _, allowed := f.Annotations[emptyResets]; !allowed && f.Value.Type() == "string" && f.Value.String() == "" {
 			err = fmt.Errorf("--%s is empty: give it a value, or omit it", f.Name)
 		}
+		next, _, _ := strings.Cut(f.Value.String(), "=")
+		if name, ok := strings.CutPrefix(next, "--"); ok && flags.Lookup(name) != nil { // the variable had no quotes
+			err = fmt.Errorf("--%s has no value before %s", f.Name, next)
+		}
 	})
 	return err
 }

@@ -118,7 +118,7 @@ func makeSite(t *testing.T, o kit.Options) (*made, error) {
 	if err := m.CheckWeight(t.Logf); err != nil {
 		return nil, err
 	}
-	if err := m.Write(m.out); err != nil {
+	if err := m.Write(t.Context(), m.out); err != nil {
 		return nil, err
 	}
 	return m, m.Embed(m.embed)

@@ -20,7 +20,7 @@ func TestEarlierReleasesStandBesideTheCourse_slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	out := t.TempDir()
-	if err := built.Write(out); err != nil {
+	if err := built.Write(t.Context(), out); err != nil {
 		t.Fatal(err)
 	}
 	page, worker := read(t, out, "lab/index.html"), read(t, out, "sw.js")

@@ -60,7 +60,7 @@ func TestABinaryMakesItsOwnSiteAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	again := t.TempDir()
-	if err := built.Write(again); err != nil {
+	if err := built.Write(t.Context(), again); err != nil {
 		t.Fatal(err)
 	}
 	count := 0

@@ -26,7 +26,7 @@ func TestCustomProgrammingExercise(t *testing.T) {
 		t.Fatal(err)
 	}
 	out := t.TempDir()
-	if err := built.Write(out); err != nil {
+	if err := built.Write(t.Context(), out); err != nil {
 		t.Fatal(err)
 	}
 	config := regexp.MustCompile(`"program":{"starter":"([^"]+)","starterName":"main.py","custom":true}`)

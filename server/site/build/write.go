@@ -2,6 +2,7 @@ package build
 
 import (
 	"compress/gzip"
+	"context"
 	"encoding/json"
 	"os"
 	"path/filepath"
@@ -21,22 +22,28 @@ func hostedUncompressed(f site.File) bool {
 // Write puts the site into a folder, as a static host wants it: every file,
 // and its compressed forms beside it. A lab over 25 MiB is written only in its
 // compressed forms. The folder should be empty.
-func (b *Built) Write(folder string) error {
+func (b *Built) Write(ctx context.Context, folder string) error {
 	for _, f := range b.files.sorted() {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		if err := writeFile(folder, f, hostedUncompressed(f.File)); err != nil {
 			return err
 		}
 	}
-	return b.writeEarlier(folder)
+	return b.writeEarlier(ctx, folder)
 }
 
 // writeEarlier adds the files of earlier releases. Those that this site has
 // itself are the same: their names hold their hashes.
-func (b *Built) writeEarlier(folder string) error {
+func (b *Built) writeEarlier(ctx context.Context, folder string) error {
 	if !b.earlier {
 		return nil
 	}
 	for _, f := range site.Earlier() {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
 		if b.files[f.Path] != nil {
 			continue
 		}

@@ -3,6 +3,7 @@ package sitecmd
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -19,6 +20,8 @@ import (
 
 // absoluteURL matches the addresses that are valid in a sitemap, and to which a path can be appended.
 var absoluteURL = regexp.MustCompile(`(?i)^https?://[^/?#\pZ\pC][^?#\pZ\pC]*$`)
+
+var withUser = regexp.MustCompile(`^([^/]*//)?[^/]*@`)
 
 func Command() *cobra.Command {
 	var out, dir, url, archive, track, module string
@@ -60,6 +63,9 @@ func Command() *cobra.Command {
 			case out == "":
 				return errors.New("--out is required: specify the output directory, or use --scorm for a SCORM package")
 			}
+			if withUser.MatchString(url) {
+				return errors.New("--url must not contain a user name or password, because the sitemap publishes it")
+			}
 			if url != "" && !absoluteURL.MatchString(url) {
 				return fmt.Errorf("--url: expected an address that starts with http:// or https://, without spaces, ? or #, "+
 					"not %.200q", url)
@@ -75,12 +81,11 @@ func Command() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if cmd.Context().Err() != nil {
-				fmt.Fprintln(cmd.ErrOrStderr(), "quorumlab: interrupted; nothing was written")
-				return console.ExitStatus(130)
-			}
-			if err := built.Write(out); err != nil {
-				return err
+			err = writeDirectory(out, func(dir string) error { return built.Write(cmd.Context(), dir) })
+			if errors.Is(err, context.Canceled) {
+				return interrupted(cmd)
+			} else if err != nil {
+				return fmt.Errorf("--out: %w", err)
 			}
 			console.Advise(cmd.ErrOrStderr(), built.Advice())
 			lessons, exercises := built.Count()

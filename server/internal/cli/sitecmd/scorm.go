@@ -43,7 +43,7 @@ func writePackage(cmd *cobra.Command, file string, packaging build.Packaging, di
 	if err != nil {
 		return err
 	} else if cmd.Context().Err() != nil {
-		return fmt.Errorf("interrupted; %s was not written", file)
+		return interrupted(cmd)
 	}
 	if err := writeWhole(file, archive); err != nil {
 		reason := cmp.Or(errors.Unwrap(err), err) // without the temporary file's name
