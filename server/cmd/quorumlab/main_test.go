@@ -49,6 +49,10 @@ func TestUnknownInputSaysWhatWasExpected(t *testing.T) {
 	if err := os.WriteFile(broken, []byte("{\n\"format\": 1,\n}"), 0o666); err != nil {
 		t.Fatal(err)
 	}
+	stub := filepath.Join(t.TempDir(), "lab.wasm")
+	if err := os.WriteFile(stub, []byte("\x00asm"), 0o666); err != nil {
+		t.Fatal(err)
+	}
 	for want, args := range map[string][]string{
 		`--url: expected an address such as https://lab.example.org, not "lab.example.org"`:                                                                                                         {"serve", "--url", "lab.example.org"},
 		"--url: other devices cannot open 0.0.0.0:8080; use it with --addr instead":                                                                                                                 {"serve", "--url", "http://0.0.0.0:8080"},
@@ -60,7 +64,7 @@ func TestUnknownInputSaysWhatWasExpected(t *testing.T) {
 		"--seeds: expected 1 to 10000, not 0":                                                                                                                                                       {"exercise", "check", "--seeds", "0"},
 		"--attempts: expected 1 to 1000000, not 0":                                                                                                                                                  {"exercise", "probe", "--attempts", "0"},
 		`there is no exercise "nonesuch"`:                                                                                                                                                           {"exercise", "probe", "nonesuch"},
-		`--player: exec: "nonesuch": executable file not found`:                                                                                                                                     {"--lab", broken, "exercise", "check", "--player", "nonesuch x.js"},
+		`--player: exec: "nonesuch": executable file not found`:                                                                                                                                     {"--lab", stub, "exercise", "check", "--player", "nonesuch x.js"},
 		"--json and --csv cannot be used together":                                                                                                                                                  {"grade", "--json", "--csv", "x"},
 		"no such file":                                     {"replay", "none.json"},
 		broken + ": not a recording: line 3":               {"replay", broken},

@@ -100,7 +100,8 @@ func TestSCORMFlagErrors(t *testing.T) {
 		"--scorm and --out cannot be combined": {"--scorm", file, "--out", dir},
 		"--url does not apply to --scorm":      {"--scorm", file, "--url", "https://example.org"},
 		"--track is empty":                     {"--scorm", file, "--track", ""},
-		"a file name that ends in .zip":        {"--scorm", "--track=raft"},
+		"a file name that ends in .zip":        {"--scorm", filepath.Join(dir, "raft")},
+		"--scorm has no value before --track":  {"--scorm", "--track=raft"},
 
 		`--track: unknown track "none"; the tracks are raft, consensus, cka, production`: {"--scorm", file, "--track", "none"},
 	} {
