@@ -153,7 +153,7 @@ func findTools() error {
 func findMachineTools() error {
 	for _, tool := range []string{"/lib/systemd/systemd", "/usr/sbin/sshd", "ssh", "nsenter", "setpriv", "openssl", "pgrep"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			return fmt.Errorf("%s is missing; run: make tools TOOLS=all", tool)
+			return fmt.Errorf("%s is missing; run: make tools", tool)
 		}
 	}
 	return nil
