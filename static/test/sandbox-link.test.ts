@@ -20,8 +20,8 @@ const links: [query: string, used: string, refused: RegExp][] = [
   ["machines=kubeadm&members=5", "machines=kubeadm", /^members: The link’s machines/],
   ["data=shop&machines=stacked", "machines=stacked", /^data: The link’s machines/],
   ["members=3&members=5", "members=3&machines=alone", /^members: .* twice/],
-  ["members=3&down=m1&transport=tls", "members=3&machines=alone", /^transport: “down” makes this link a case/],
-  ["log=no-leader&members=5", "", /^members: “log” makes this link a case/],
+  ["members=3&down=m1&transport=tls", "members=3&machines=alone", /^transport: A link with “down”/],
+  ["log=no-leader&members=5", "", /^members: A link with “log”/],
 ];
 for (const [query, used, refused] of links) {
   test(`each setting of ?${query} is used or refused`, () => {

@@ -69,11 +69,10 @@ func isForAnotherProgram(files fs.FS, name, courseFile string) bool {
 
 // enclosingCourse returns the course of which dir is the lessons, the exercises or one of either; otherwise "".
 func enclosingCourse(dir string) string {
-	for _, up := range []string{"..", "../.."} {
-		parent := filepath.Join(dir, up)
-		part, _ := filepath.Abs(filepath.Join(dir, path.Dir(up)))
-		if name := filepath.Base(part); name == OwnFolder || name == exercisesDir {
-			return parent
+	for _, part := range []string{dir, filepath.Join(dir, "..")} {
+		absolute, _ := filepath.Abs(part) // "." has no name
+		if name := filepath.Base(absolute); name == OwnFolder || name == exercisesDir {
+			return filepath.Join(part, "..")
 		}
 	}
 	return ""

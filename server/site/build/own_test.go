@@ -1,6 +1,7 @@
 package build_test
 
 import (
+	"context"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -60,6 +61,11 @@ func TestABinaryMakesItsOwnSiteAgain(t *testing.T) {
 		t.Fatal(err)
 	}
 	again := t.TempDir()
+	interrupted, cancel := context.WithCancel(t.Context())
+	cancel()
+	if err := built.Write(interrupted, again); err != context.Canceled {
+		t.Errorf("an interrupted write returned %v", err)
+	}
 	if err := built.Write(t.Context(), again); err != nil {
 		t.Fatal(err)
 	}

@@ -21,6 +21,7 @@ import (
 // absoluteURL matches the addresses that are valid in a sitemap, and to which a path can be appended.
 var absoluteURL = regexp.MustCompile(`(?i)^https?://[^/?#\pZ\pC][^?#\pZ\pC]*$`)
 
+// withUser matches credentials even in an address that does not parse, whose error would repeat them.
 var withUser = regexp.MustCompile(`^([^/]*//)?[^/]*@`)
 
 func Command() *cobra.Command {

@@ -13,7 +13,7 @@ import (
 // writeDirectory fills out only once write has succeeded, so that nobody uploads half a site. The files are staged
 // inside out, which can be a mount point or have a read-only parent.
 func writeDirectory(out string, write func(dir string) error) error {
-	if _, err := os.Stat(out); err != nil {
+	if _, err := os.Lstat(out); err != nil {
 		defer os.Remove(out) // fails once it has the site
 	}
 	if err := os.MkdirAll(out, 0o777); err != nil {

@@ -28,3 +28,14 @@ func TestOnlyAWholeSiteIsLeft(t *testing.T) {
 		}
 	}
 }
+
+func TestABrokenLinkIsKept(t *testing.T) {
+	link := filepath.Join(t.TempDir(), "public")
+	if err := os.Symlink("unmounted/www", link); err != nil {
+		t.Fatal(err)
+	}
+	err := writeDirectory(link, func(string) error { return nil })
+	if _, gone := os.Lstat(link); err == nil || gone != nil {
+		t.Errorf("got %v, and for the link %v", err, gone)
+	}
+}

@@ -18,7 +18,7 @@ export const refusedLink = inLocale({
   notOffered: (offered: readonly string[]) => `The choices are ${offered.join(", ")}.`,
   twice: "The link has this setting twice.",
   fixedByMachines: "The link’s machines determine this. To choose it, start a cluster with “etcd only”.",
-  fixedByCase: (parameter: string) => `“${parameter}” makes this link a case, which has its own cluster.`,
+  fixedByCase: (parameter: string) => `A link with “${parameter}” has its own cluster.`,
   inFragment: "Put the settings of this page after “?”, not after “#”.",
 });
 
