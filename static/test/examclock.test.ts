@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
+import { countdown } from "../src/page/exam/countdown.ts";
 import { end, follow, left, newSitting, type Sitting } from "../src/page/exam/sitting.ts";
 import { termsOf } from "../src/page/exam/terms.ts";
 
@@ -41,11 +42,27 @@ test("the terms give the real time and the late penalty", () => {
       "The due date has passed, so this attempt earns no points.",
     limiting: true,
   });
-  assert.match(termsOf({ minutes: 90, dueInMs: 30 * MINUTE, latePercent: 50 }).text, /due in 30 minutes.*only 50%/);
+  const { text } = termsOf({ minutes: 90, dueInMs: 30 * MINUTE, closesInMs: 40 * MINUTE, latePercent: 50 });
+  assert.match(text, /only 30 minutes instead of 90.*only 50%.*closes in 40 minutes/);
   for (const harmless of [
     { dueInMs: -MINUTE, latePercent: 100 },
     { dueInMs: 91 * MINUTE, latePercent: 0 },
   ]) {
     assert.equal(termsOf({ minutes: 90, closesInMs: 100 * MINUTE, ...harmless }).limiting, false);
   }
+});
+
+test("the clock counts down to the moment when credit changes", () => {
+  const shown = (percent: number, dueMinute: number, minute: number, change: Partial<Sitting> = {}) => {
+    const server = { ...running, ...change, due: { at: dueMinute * MINUTE, percent } };
+    const { ms, phase } = countdown(follow(running, server, minute * MINUTE), minute * MINUTE);
+    return `${ms / MINUTE} ${phase}`;
+  };
+  assert.equal(shown(0, 10, 1), "9 due");
+  assert.equal(shown(0, 10, 11), "0 late");
+  assert.equal(shown(50, 10, 11), "49 late");
+  assert.equal(shown(100, 10, 1), "59 attempt");
+  assert.equal(shown(0, 60, 1), "59 attempt");
+  assert.equal(shown(0, 70, 30, { paused: 50 * MINUTE }), "40 due");
+  assert.equal(countdown(running, MINUTE).ms, 59 * MINUTE);
 });

@@ -22,6 +22,8 @@ export interface Item {
   readonly report?: string;
   /** While results are withheld: some of its inputs count only if staff accept them. */
   readonly setAside?: boolean;
+  /** Lateness has reduced its points. */
+  readonly late?: boolean;
   /** While a submitted run waits for its result. */
   readonly queue?: { readonly text: string };
 }
@@ -31,6 +33,8 @@ export interface ExamStatus {
   readonly attemptsLeft?: number;
   /** Why no new attempt can start. */
   readonly blocked?: string;
+  /** That reason is that staff have yet to admit the learner. */
+  readonly waiting?: boolean;
   /** Negative once the date has passed. */
   readonly dueInMs?: number;
   readonly closesInMs?: number;
@@ -133,7 +137,7 @@ export function watchStatus(): void {
     const verifying = items.some(
       ({ kind, state }) => state === "verifying" || (kind === "exam" && state === "saved" && !running),
     );
-    const seconds = verifying ? 3 : running || connection.value === "offline" ? 10 : 30;
+    const seconds = verifying ? 3 : running || exam?.waiting || connection.value === "offline" ? 10 : 30;
     if (!busy && (last === 0 || (!document.hidden && Math.abs(Date.now() - last) >= seconds * 1000))) {
       busy = true;
       await refreshStatus();

@@ -72,7 +72,9 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
   const clock = element("p", "exam-header-clock figure");
   document.getElementById("search-button")?.before(clock);
   effect(() => {
-    const left = exam.paused ? strings.examPausedShort : strings.examMinutesLeft(Math.ceil(exam.left.value / 60_000));
+    const { ms, phase } = exam.clock.value;
+    const time = strings.examMinutesLeft(Math.ceil(ms / 60_000));
+    const left = exam.paused ? strings.examPausedShort : phase === "late" ? `${strings.examLateMark}: ${time}` : time;
     clock.textContent = exam.going ? left : "";
   });
   // A dialog that was opened before the attempt started on another device could otherwise be used during it.

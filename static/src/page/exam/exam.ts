@@ -19,6 +19,7 @@ import { loaded } from "../runs/loaded.ts";
 import { keepAttempt, keepExam, read, write } from "../storage.ts";
 import { duration, strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
+import { type Countdown, countdown } from "./countdown.ts";
 import type { Sealed } from "./sealed.ts";
 import { askContinuation, forgetSealedTasks, sealedTask } from "./sealedtasks.ts";
 import { isRunning, settle } from "./settle.ts";
@@ -44,8 +45,8 @@ const placeOf = (id: string): string => scoped(`${NAME}.${id}`);
 
 export class Exam {
   readonly sitting;
-  /** What remains, in milliseconds, as of the last second. */
-  readonly left = signal(0);
+  /** As of the last second. */
+  readonly clock = signal<Countdown>({ ms: 0, phase: "attempt", percent: 100 });
   /** The text of the task that is worked on; null while it is on its way. */
   readonly own = signal<Own | null>(null);
   readonly problem = signal("");
@@ -235,7 +236,7 @@ export class Exam {
       return;
     }
     const unopened = value.tasks.filter(({ id, result }) => result === null && !openedAnywhere(id)).length;
-    const text = strings.examEndText(unopened, duration(Math.ceil(left(value, Date.now()) / 1000)));
+    const text = strings.examEndText(unopened, duration(Math.ceil(countdown(value, Date.now()).ms / 1000)));
     if (await ask({ title: strings.examEndTitle, text, yes: strings.examEndYes, danger: true })) {
       this.requestEnd();
     }
@@ -440,10 +441,10 @@ export class Exam {
     if (value === null || value.ended !== null) {
       return;
     }
-    this.left.value = left(value, Date.now());
+    this.clock.value = countdown(value, Date.now());
     if (value.endRequested !== undefined) {
       void this.finish();
-    } else if (this.left.value === 0) {
+    } else if (left(value, Date.now()) === 0) {
       void (value.managed ? this.confirmEnd() : this.finish());
     }
   }

@@ -38,6 +38,8 @@ export interface Sitting {
   readonly sealed?: boolean;
   /** While staff have paused the attempt: the time left, in milliseconds. */
   readonly paused?: number | undefined;
+  /** The workshop's due date in this browser's time, and what later work earns. */
+  readonly due?: { readonly at: number; readonly percent: number } | undefined;
   /** How often staff have reopened the attempt. */
   readonly reopenings?: number | undefined;
   /** Its place among the attempts on the server, from 1. */
@@ -75,12 +77,12 @@ const LEAST_MS = 2_000;
 
 /** Applies the server's clock to this browser's copy of the same attempt, which it continues if that ended too early. */
 export function follow(local: Sitting, server: Sitting, now: number): Sitting {
-  const { began, ends, paused, number, reopenings = 0 } = server;
+  const { began, ends, paused, due, number, reopenings = 0 } = server;
   const continues = server.ended === null && left(server, now) > LEAST_MS;
   if (local.ended !== null && !(continues && (!local.finished || reopenings > (local.reopenings ?? 0)))) {
     return local;
   }
-  return { ...local, began, ends, paused, number, reopenings, ended: null, finished: false };
+  return { ...local, began, ends, paused, due, number, reopenings, ended: null, finished: false };
 }
 
 /** end closes a sitting; what is closed stays as it is. Nobody is given more than the time there was. */

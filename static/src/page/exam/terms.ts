@@ -16,12 +16,15 @@ export function termsOf(status: ExamStatus): Terms {
   const { minutes, attemptsLeft, closesInMs = Infinity, dueInMs = Infinity, latePercent = 100 } = status;
   const short = closesInMs < minutes * MINUTE_MS;
   const late = latePercent < 100 && dueInMs < Math.min(closesInMs, minutes * MINUTE_MS);
-  const sentences = [
-    short ? strings.examCutShort(Math.floor(closesInMs / MINUTE_MS), minutes) : strings.examBeginNote(minutes),
-  ];
-  if (late) {
-    const dueIn = Math.floor(dueInMs / MINUTE_MS);
-    sentences.push(dueInMs <= 0 ? strings.examLate(latePercent) : strings.examLateAfter(dueIn, latePercent));
+  const sentences: string[] = [];
+  if (late && dueInMs > 0) {
+    sentences.push(strings.examLateAfter(Math.floor(dueInMs / MINUTE_MS), minutes, latePercent));
+  } else {
+    const closing = strings.examCutShort(Math.floor(closesInMs / MINUTE_MS), minutes);
+    sentences.push(short ? closing : strings.examBeginNote(minutes), ...(late ? [strings.examLate(latePercent)] : []));
+  }
+  if (late && dueInMs > 0 && short && latePercent > 0) {
+    sentences.push(strings.examClosesIn(Math.floor(closesInMs / MINUTE_MS)));
   }
   if (attemptsLeft !== undefined) {
     sentences.push(strings.examAttemptsLeft(attemptsLeft));

@@ -26,11 +26,12 @@ export function ExamBar({ exam }: { exam: Exam }) {
   if (sitting === null || sitting.ended !== null || exam.ending.value) {
     return null;
   }
-  const seconds = Math.ceil(exam.left.value / 1000);
+  const { ms, phase, percent: credit } = exam.clock.value;
+  const seconds = Math.ceil(ms / 1000);
   const minutes = Math.ceil(seconds / 60);
   return (
     <div class="exam-bar">
-      <p class={`exam-clock figure${exam.left.value <= LAST_MS ? " is-last" : ""}`}>
+      <p class={`exam-clock figure${ms <= LAST_MS || phase === "late" ? " is-last" : ""}`}>
         <span class="visually-hidden">{strings.examLeft}: </span>
         {Math.floor(seconds / 60)}:{String(seconds % 60).padStart(2, "0")}
       </p>
@@ -45,6 +46,12 @@ export function ExamBar({ exam }: { exam: Exam }) {
       <button type="button" class="button is-small" disabled={exam.paused} onClick={() => void exam.askEnd()}>
         {strings.examEnd}
       </button>
+      {phase === "due" && <p class="exam-due">{strings.examUntilDue(credit)}</p>}
+      {phase === "late" && (
+        <p class="exam-due is-late" role="alert">
+          <strong>{strings.examLateMark}.</strong> {strings.examPastDue(credit)}
+        </p>
+      )}
     </div>
   );
 }
@@ -139,7 +146,7 @@ function Begin({ exam, label, note, off = false }: { exam: Exam; label: string; 
   const blocked = terms?.blocked;
   const checking = inRoom() && status.value?.received === undefined && connection.value === "connected";
   if (checking || blocked !== undefined) {
-    return <p class="exam-way">{checking ? strings.restoring : blocked}</p>;
+    return <p class="exam-way" role="status">{checking ? strings.restoring : blocked}</p>;
   }
   return (
     <p class="exam-way">
@@ -261,7 +268,7 @@ function Report({ exam, sitting }: { exam: Exam; sitting: Sitting }) {
     <section class="exam-report" aria-labelledby="exam-report-title">
       <p class="eyebrow">{strings.examReport}</p>
       <h1 id="exam-report-title" class={sitting.managed ? "" : reached >= pass ? "is-passed" : "is-failed"}>
-        {sitting.managed ? pending || strings.examWorkshopResult : reached >= pass ? strings.examPassed : strings.examNotPassed}
+        {sitting.managed ? pending || (examItems().some(({ late }) => late) ? strings.examLateResult : strings.examWorkshopResult) : reached >= pass ? strings.examPassed : strings.examNotPassed}
       </h1>
       <p class="lede">{describe(reached, score.points, score.of, pass)}</p>
       {sitting.managed && <p class="exam-note">{sitting.sealed ? sealed.bestAttempt : strings.examBestAttempt}</p>}

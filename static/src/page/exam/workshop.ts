@@ -35,6 +35,7 @@ export function serverAttempt(): Sitting | null {
     ends,
     ended: leftMs > 0 ? null : ends,
     paused: stopped === "paused" ? leftMs : undefined,
+    due: exam.dueInMs === undefined ? undefined : { at: received + exam.dueInMs, percent: exam.latePercent ?? 100 },
     reopenings,
   };
   return {

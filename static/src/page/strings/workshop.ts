@@ -80,8 +80,15 @@ export const workshop = {
   examCutShort: (left: number, full: number) =>
     `The exam closes soon: you have only ${minutes(left)} instead of ${full}. The timer starts immediately.`,
   examLate: (percent: number) => `The due date has passed, so this attempt earns ${earns(percent)}.`,
-  examLateAfter: (left: number, percent: number) =>
-    `The exam is due in ${minutes(left)}. Work after that earns ${earns(percent)}.`,
+  examLateAfter: (left: number, full: number, percent: number) =>
+    `The exam is due soon: you have only ${minutes(left)} instead of ${full}. Work after that earns ${earns(percent)}. ` +
+    "The timer starts immediately, and counts down to the due date.",
+  examClosesIn: (left: number) => `The exam closes in ${minutes(left)}.`,
+  examUntilDue: (percent: number) => `The timer runs to the due date. Work after that earns ${earns(percent)}.`,
+  examLateMark: "Late",
+  examPastDue: (percent: number) =>
+    `The due date has passed. Work from now on earns ${earns(percent)}. Your earlier work keeps its points.`,
+  examLateResult: "Late: your result is reduced",
   examOverLimit: "This attempt is beyond your allowed attempts. It counts only if staff accept it. Tell them now.",
   examLost: "The server has lost this attempt",
   examLostText:
