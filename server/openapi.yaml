@@ -308,8 +308,8 @@ paths:
           description: The updated status.
           content:
             application/json: { schema: { $ref: "#/components/schemas/Standings" } }
-        "404": { description: "There is no such attempt, or no exam.", $ref: "#/components/responses/Error" }
-        "422": { description: "The exam is not open or is paused, or no attempts are left.", $ref: "#/components/responses/Error" }
+        "404": { description: "There is no such attempt, or no exam, or it is a draft.", $ref: "#/components/responses/Error" }
+        "422": { description: "The exam is not open or is paused, the learner is not admitted, or no attempts are left.", $ref: "#/components/responses/Error" }
         default: { $ref: "#/components/responses/Error" }
   /api/v1/class/receipts:
     post:
@@ -768,6 +768,7 @@ components:
               minutes: { type: integer }
               report: { type: string, description: "The address of an exam task's report, once the learner may see it." }
               setAside: { type: boolean, description: "While results are withheld: a run of this sealed task waits for staff." }
+              late: { type: boolean, description: The points would be higher if all work had been on time. }
               queue:
                 description: Present while a submitted run waits for its result, unless results are withheld or the run is postponed.
                 type: object
@@ -784,6 +785,7 @@ components:
             minutes: { type: integer, description: Includes the learner's extra time. }
             attemptsLeft: { type: integer, description: Missing if attempts are unlimited. }
             blocked: { type: string, description: Why no new attempt can start. }
+            waiting: { type: boolean, description: "With `blocked`: the reason is that staff have yet to admit the learner." }
             dueInMs: { type: integer, description: "Until the learner's due date, if any. Negative once it has passed." }
             closesInMs: { type: integer, description: The same for the closing date. }
             latePercent: { type: integer, description: What work after the due date keeps of its points. }

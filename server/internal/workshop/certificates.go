@@ -28,7 +28,7 @@ type Completion struct {
 // Completion compares a person's results with the required score. While exam results are withheld, it is the same for
 // everyone, because even the existence of a certificate would reveal something about them.
 func (w *Workshop) Completion(parts Parts, results map[string]*Standing) Completion {
-	c := Completion{Required: w.CertificateScore, Withheld: w.HasExam() && w.ExamWithheld()}
+	c := Completion{Required: w.CertificateScore, Withheld: w.ExamDraft && !w.HasExamTasks() || w.HasExam() && w.ExamWithheld()}
 	if c.Required == 0 || c.Withheld || len(parts) == 0 {
 		return c
 	}

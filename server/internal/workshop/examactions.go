@@ -85,7 +85,7 @@ func (act ExamAction) reopen(now time.Time, w *Workshop, l *Learner, a *ExamAtte
 	case a.Reason == EndedByLearner && act.Learner == "":
 		return Invalid("attempts that learners ended themselves can only be reopened one by one")
 	case w.ExamWindow(l).Closed(now):
-		return Invalid("the exam is closed for %s. First open the workshop, move the closing date or give an extension",
+		return Invalid("the exam is closed for %s. First open it again, or give them an extension",
 			l.Name)
 	case a.Unused(l)+added == 0:
 		return InField("minutes", Invalid("%s has no time left. Enter the minutes to add", l.Name))

@@ -128,11 +128,6 @@ func (a ExamAttempt) gaps(l *Learner, sealed bool) (all []scoring.Gap) {
 	return append(all, scoring.Gap{After: a.Cutoff})
 }
 
-// ExamWindow returns the exam's dates for a person.
-func (w *Workshop) ExamWindow(l *Learner) scoring.Window {
-	return w.Window(w.Item(ExamUnit).Section, l)
-}
-
 // AttemptAt returns an attempt as it is at a time: stopped, if its time is up or the exam has closed. It is known to
 // have been unchanged until notBefore, which may be zero, so a date that staff have just set cannot end it in the past.
 func (w *Workshop) AttemptAt(now, notBefore time.Time, l *Learner, a ExamAttempt) ExamAttempt {
@@ -167,7 +162,7 @@ func (w *Workshop) AttemptEnd(l *Learner, a ExamAttempt) time.Time {
 
 // AttemptLimit returns how many attempts a person has, apart from those that were erased.
 func (w *Workshop) AttemptLimit(l *Learner) int {
-	if w.ExamAttempts == 0 || l.Trial {
+	if w.ExamAttempts == 0 || l.IsPreview() {
 		return MaxTries
 	}
 	return max(0, w.ExamAttempts+l.ExtraAttempts-l.ErasedAttempts)
@@ -176,22 +171,19 @@ func (w *Workshop) AttemptLimit(l *Learner) int {
 // ExamBlocked returns why a person cannot start another attempt, or nil.
 func (w *Workshop) ExamBlocked(now time.Time, l *Learner, attempts ExamAttempts) error {
 	switch dates := w.ExamWindow(l); {
+	case !w.HasExamTasks() || w.ExamDraft && !l.IsPreview():
+		return Invalid("the exam is not open")
 	case dates.Closed(now):
 		return Invalid("the exam is closed")
-	case w.ExamAwaitsDates() && !l.Trial:
-		return Invalid("the exam is not open yet. Your instructor has to set its dates")
 	case now.Before(dates.Opens):
 		return Invalid("the exam opens on %s", FormatDate(dates.Opens))
 	case len(attempts) >= w.AttemptLimit(l):
 		return Invalid("you have no exam attempts left")
-	case !w.ExamPaused.IsZero() && !l.Trial:
+	case l.IsPreview():
+	case !l.Admitted:
+		return ErrNotAdmitted
+	case !w.ExamPaused.IsZero():
 		return Invalid("the exam is paused. You can begin when staff resume it")
 	}
 	return nil
 }
-
-// HasExam reports whether the workshop includes the exam.
-func (w *Workshop) HasExam() bool { return w.Item(ExamUnit).Kind != "" }
-
-// ExamWithheld reports whether learners may not see the exam's scores, checks and solutions yet.
-func (w *Workshop) ExamWithheld() bool { return w.WithholdExam && w.ExamReleased.IsZero() }

@@ -14,6 +14,10 @@ var (
 		"or ask your instructor for a new one. Otherwise, add an initial to your name"))
 	ErrNamesakes = InField("identifier", Invalid("several people on the roster have this name. "+
 		"Enter your email address or student ID as it is on the roster, or use your personal link"))
+	ErrUnproven = InField("identifier", Invalid("this name is on the roster. To show that it is yours, enter your "+
+		"email address or student ID as your instructor has it, or use your personal link"))
+	ErrMismatch = InField("identifier", Invalid("the roster has another email address or student ID for this name. "+
+		"Try the other one, or ask your instructor for a personal link"))
 	ErrRemoved     = InField("name", Invalid("someone with this name was removed from the workshop. Ask your instructor"))
 	ErrNotOnRoster = InField("name", Invalid("only people on the roster can join this workshop, and this name is not on it. "+
 		"Enter your name as it is on the roster, use your personal link, or ask your instructor"))
@@ -32,7 +36,7 @@ func (n SimilarNameError) Error() string { return "the workshop has a similar na
 // JoinRequest is what a learner entered in the join form.
 type JoinRequest struct {
 	Name        string
-	Identifier  string // tells namesakes on the roster apart, or names an entry that has only an email address
+	Identifier  string // an email address or ID, which shows that a roster entry is theirs
 	SomeoneElse bool   // the answer to a SimilarNameError error
 }
 
@@ -90,7 +94,32 @@ func (l *Learner) EntryNamed(name string) string {
 	return ""
 }
 
+// Proves reports whether the request has something that the roster knows about a person, besides their name.
+func (r JoinRequest) Proves(l *Learner) bool {
+	return l.identifiedBy(r.Identifier) || l.Unnamed() && l.identifiedBy(r.Name)
+}
+
+// CheckProof lets a name suffice only if the roster has nothing else. Staff must then admit the person to an exam.
+func (r JoinRequest) CheckProof(l *Learner) error {
+	switch {
+	case r.Proves(l) || len(l.identifiers()) == 0:
+		return nil
+	case strings.TrimSpace(r.Identifier) == "":
+		return ErrUnproven
+	}
+	return ErrMismatch
+}
+
+// identifiers omits the key of a roster that has only names.
+func (l *Learner) identifiers() []string {
+	known := []string{l.Email, l.EntryByID(l.RosterEntry).RosterID()}
+	return slices.DeleteFunc(known, func(text string) bool { return text == "" })
+}
+
+// identifiedBy ignores leading zeros, because a spreadsheet drops them from IDs.
 func (l *Learner) identifiedBy(text string) bool {
-	text = strings.TrimSpace(text)
-	return text != "" && (strings.EqualFold(text, l.Key) || strings.EqualFold(text, l.Email))
+	text = strings.TrimLeft(strings.TrimSpace(text), "0")
+	return text != "" && slices.ContainsFunc(l.identifiers(), func(known string) bool {
+		return strings.EqualFold(text, strings.TrimLeft(known, "0"))
+	})
 }

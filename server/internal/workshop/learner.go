@@ -33,6 +33,7 @@ type Learner struct {
 	Left       time.Time // when they left their LMS course, which ends their access; see [Learner.Access]
 	Readmitted bool      // staff have given them access after they left
 	Test       bool      // an LMS's stand-in for a student
+	Admitted   bool      // more than a typed name says who they are, so they may start the exam
 	NotSameAs  string    // the entries that staff have told apart from this one, separated by spaces
 
 	Entry       string // the entry by which the person was looked up
@@ -93,6 +94,7 @@ func (l *Learner) absorb(alias *Learner) {
 		l.Left = time.Time{}
 	}
 	l.Readmitted = l.Readmitted || alias.Readmitted
+	l.Admitted = l.Admitted || alias.Admitted
 	l.Test = l.Test && alias.Test
 	l.ErasedAttempts += alias.ErasedAttempts
 	l.Bytes += alias.Bytes

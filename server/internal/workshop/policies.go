@@ -82,7 +82,7 @@ func (p *Policies) InitialStandings() Standings {
 func (p *Policies) Of(l *Learner, exercise string) *scoring.Policy {
 	w, it := p.workshop, p.items[exercise]
 	policy := &scoring.Policy{
-		Window: w.Window(it.Section, l), LatePercent: w.Late, HintCost: w.HintCost, SolutionCost: w.SolutionCost,
+		Window: w.WindowOf(it, l), LatePercent: w.Late, HintCost: w.HintCost, SolutionCost: w.SolutionCost,
 		Decided: p.decided[cellKey{l.ID, exercise}], Worth: it.Worth,
 	}
 	if corrections := w.Corrections.EverApplied(exercise); len(corrections) > 0 { // they can change a run's maximum

@@ -37,6 +37,15 @@ func ShiftDays(dates []*time.Time, day time.Time) {
 	}
 }
 
+// FirstDate returns the earliest date of the workshop and its sections, or zero.
+func (w *Workshop) FirstDate() time.Time {
+	dates := []*time.Time{&w.Opens, &w.Due, &w.Closes}
+	for _, s := range w.Sections {
+		dates = append(dates, &s.Opens, &s.Due, &s.Closes)
+	}
+	return earliestOf(dates)
+}
+
 func earliestOf(dates []*time.Time) (earliest time.Time) {
 	for _, date := range dates {
 		earliest = scoring.Earliest(earliest, *date)
@@ -65,6 +74,28 @@ var (
 
 // Window returns the dates that apply to a learner, who may be nil, in a section, which may be "".
 func (w *Workshop) Window(section string, l *Learner) scoring.Window {
+	return w.window(section, l, w.Closed)
+}
+
+// ExamWindow returns the exam's dates for a learner, who may be nil.
+func (w *Workshop) ExamWindow(l *Learner) scoring.Window {
+	dates := w.window(w.Item(ExamUnit).Section, l, scoring.Earliest(w.Closed, w.ExamClosed))
+	if l != nil && l.IsPreview() {
+		dates.Opens = time.Time{}
+	}
+	return dates
+}
+
+// WindowOf returns an item's dates for a learner, who may be nil.
+func (w *Workshop) WindowOf(it Item, l *Learner) scoring.Window {
+	if it.Kind == ExamItem {
+		return w.ExamWindow(l)
+	}
+	return w.Window(it.Section, l)
+}
+
+// window takes the time at which staff closed it by hand, which only an extension overrides.
+func (w *Workshop) window(section string, l *Learner, closed time.Time) scoring.Window {
 	dates := scoring.Window{Opens: w.Opens, Due: w.Due, Closes: w.Closes}
 	if w.OpenedEarly {
 		dates.Opens = time.Time{}
@@ -78,7 +109,7 @@ func (w *Workshop) Window(section string, l *Learner) scoring.Window {
 		dates.Opens, dates.Due = latest(dates.Opens, own.Opens), cmp.Or(own.Due, dates.Due)
 		dates.Closes = scoring.Earliest(dates.Closes, own.Closes)
 	}
-	dates.Closes = scoring.Earliest(dates.Closes, w.Closed)
+	dates.Closes = scoring.Earliest(dates.Closes, closed)
 	if l != nil {
 		dates = dates.Extend(l.Until).Extend(l.Extensions()[section])
 		if l.Trial {

@@ -185,7 +185,7 @@ const drawKeyLength = 8
 // NewAttemptID returns the ID of a person's next attempt, from which its seeds follow. In a sealed exam, it starts like
 // the ID of their first attempt, so that they draw the same tasks: the best attempt at each draw counts.
 func (w *Workshop) NewAttemptID(l *Learner, earlier ExamAttempts) string {
-	if w.Sealed && len(earlier) > 0 && !l.Trial {
+	if w.Sealed && len(earlier) > 0 && !l.IsPreview() {
 		return earlier[0].ID[:drawKeyLength] + NewID()
 	}
 	return NewID()

@@ -30,7 +30,7 @@ type Standing struct {
 	Passed         bool      // a run that counts has passed
 	Points         float64   // of the best run, or of the override
 	Most           int       // points available
-	Late           bool      // the best run lost points for being late
+	Late           bool      // Points would be higher if all work had been on time
 	Reason         string    // for the override
 	Best           string    // the submission that counts
 	Sent           time.Time // when that arrived
@@ -66,7 +66,8 @@ type Standing struct {
 	// Rest is set for a task of a pool that is left out, unless its grade is an override.
 	Rest *RestOfExam
 
-	held [2]*Submission // the best undecided run, and the best declined one
+	held   [2]*Submission // the best undecided run, and the best declined one
+	onTime float64        // what Points would be if no run were late
 }
 
 // Standings are results by person and item key.
@@ -106,13 +107,16 @@ func (st *Standing) Add(run Submission) {
 	default:
 		if st.Best == "" || score.Points > st.Points || score.Points == st.Points && run.Passed && !st.Passed {
 			st.Best, st.Points, st.Most, st.Sent = run.ID, score.Points, run.Most, run.Sent
-			st.Late, st.HelpCost, st.Unfinished = score.Points < score.OnTime, score.HelpCost, run.Unfinished && !run.Passed
+			st.HelpCost, st.Unfinished = score.HelpCost, run.Unfinished && !run.Passed
 			st.Attempt, st.Corrected = run.Attempt, run.correctedBy()
 			st.Recounted = run.recounted()
 			if st.Flagged = nil; run.Role == FlaggedRun && score.Decision == scoring.Undecided {
 				st.Flagged = new(run)
 			}
 		}
+		// The best run can be the part that was on time, while the late run that completed it earns less.
+		st.onTime = max(st.onTime, score.OnTime)
+		st.Late = st.Points < st.onTime
 		st.Passed, st.Refusal = st.Passed || run.Passed, ""
 	}
 	st.Held = nil
@@ -186,6 +190,7 @@ func (st *Standing) Summary(most int, started bool) string {
 			parts = append(parts, text)
 		}
 	}
+	say(st.Late, "Late")
 	switch {
 	case st.LeftOut:
 		return "Left out of the total by staff: " + st.Corrected
@@ -217,7 +222,6 @@ func (st *Standing) Summary(most int, started bool) string {
 		parts = append(parts, "Rejected: "+st.Refusal)
 	}
 	say(st.Corrected != "", "Corrected by staff: "+st.Corrected)
-	say(st.Late, "Late")
 	say(st.Flagged != nil, "Flagged, because some of the work may have been done while the exam was stopped")
 	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))
 	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")

@@ -110,7 +110,8 @@ type Workshop struct {
 	Plan                  string    // the ready-made plan that it started from
 
 	ExamPaused, ExamReleased time.Time // when staff paused the exam for everyone, and released its results
-	ExamUndated              bool      // see [Workshop.ExamAwaitsDates]
+	ExamDraft                bool      // it has an exam that staff have not opened; see [ExamState]
+	ExamClosed               time.Time // when staff closed the exam, regardless of its dates
 	Weight, ExamWeight       int       // of the exercises outside sections, and of the exam; see [Part]
 	GroupDates               []*GroupDates
 	CertificateScore         int // percent that earns a certificate; 0 if the workshop has none

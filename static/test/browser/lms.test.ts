@@ -107,8 +107,6 @@ async function connectCourse(page: Page): Promise<void> {
   await frame.locator('[value*="leader-and-followers"]').check();
   await frame.locator('[value="exam:"]').check();
   await button(frame, "Add to the course").click();
-  await arriveAt(frame, "When does the exam open?");
-  await button(frame, "Decide later").click();
   await link(page, EXERCISE).waitFor();
 }
 

@@ -49,7 +49,7 @@ test("three learners take an exam that is paused, closed, reopened and released"
   };
   const open = async (name: string): Promise<Page> => {
     const page = await visit.openDevice(server.url);
-    await joinWorkshop(page, server.url, code, name);
+    await joinWorkshop(page, server.url, code, name, `S-${name}`);
     await page.getByRole("link", { name: "Exam: " }).first().click();
     await press(page, "Begin the exam");
     return page;
@@ -61,7 +61,7 @@ test("three learners take an exam that is paused, closed, reopened and released"
   };
 
   await staff.goto(`${board}/people`);
-  await staff.getByLabel("paste names").fill("Name,ID number,Group\nAna,1,Red\nBen,2,Red\nCy,3,Blue");
+  await staff.getByLabel("paste names").fill("Name,ID number,Group\nAna,S-Ana,Red\nBen,S-Ben,Red\nCy,S-Cy,Blue");
   await press(staff, "Preview import");
   await press(staff, "Import");
   await press(staff, "Admit only the roster");
@@ -92,7 +92,10 @@ test("three learners take an exam that is paused, closed, reopened and released"
     /only 3\d minutes instead of 60.*due date has passed.*no points/s,
   );
   await picture(cy, "terms");
-  await (await begin(cy)).goto("about:blank");
+  await (await begin(cy)).getByRole("alert").getByText("Work from now on earns no points").waitFor();
+  assert.match(await cy.locator(".exam-clock").innerText(), /\b0:00/);
+  await picture(cy, "late");
+  await cy.goto("about:blank");
 
   // Ben's open page follows everything that staff do.
   const ben = await begin(await open("Ben"));
@@ -136,7 +139,8 @@ test("three learners take an exam that is paused, closed, reopened and released"
   await act("End", "End the exam");
   await ben.getByText("Staff ended this attempt.").waitFor();
 
-  await act("Release results");
+  await act("Close the exam…", "Close the exam");
+  await act("Release results…", "Release results");
   for (const page of [ana, ben]) {
     await page.getByText("Passed and verified: 5 of 5 points").waitFor({ timeout: 240_000 });
   }
@@ -157,5 +161,5 @@ test("three learners take an exam that is paused, closed, reopened and released"
   await staff.getByRole("link", { name: "Watch the run" }).first().click();
   await staff.locator(".xterm .why-button").waitFor();
   await staff.getByRole("heading", { name: "Back up etcd", level: 2 }).waitFor();
-  ignoreComplaints(visit);
+  ignoreComplaints(visit, "status of 422"); // the join page asks for the ID
 });

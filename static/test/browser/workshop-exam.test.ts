@@ -5,6 +5,7 @@ import type { Page } from "playwright-core";
 import { waitUntil } from "./programs.ts";
 import { Visit } from "./visit.ts";
 import {
+  admitRoom,
   createWorkshop,
   examSolution,
   ignoreComplaints,
@@ -29,6 +30,7 @@ test("an exam survives a crash, a second device and an early close", async (t) =
 
   const laptop = await visit.openDevice(server.url);
   const link = await joinWorkshop(laptop, server.url, code, "Ana");
+  await admitRoom(instructor);
   await laptop.getByRole("link", { name: "Exam: " }).first().click();
   await press(laptop, "Begin the exam");
   await laptop.getByRole("dialog").getByRole("button", { name: "Begin the exam" }).click();
@@ -80,6 +82,7 @@ test("an attempt that a restore has lost ends with an explanation, and its work 
   const code = await createWorkshop(instructor, server, '[name="exam"]');
   const ana = await visit.openDevice(server.url);
   await joinWorkshop(ana, server.url, code, "Ana");
+  await admitRoom(instructor);
   const backup = join(server.dir, "backup.sqlite");
   server.admin("backup", backup);
 

@@ -7,7 +7,16 @@ import type { Page } from "playwright-core";
 import { expectConcealed } from "./exam.ts";
 import { waitUntil } from "./programs.ts";
 import { inBothThemes, Visit } from "./visit.ts";
-import { createWorkshop, ignoreComplaints, joinWorkshop, savedRun, typeLines, WorkshopServer } from "./workshop.ts";
+import {
+  admitRoom,
+  createWorkshop,
+  ignoreComplaints,
+  joinWorkshop,
+  openExam,
+  savedRun,
+  typeLines,
+  WorkshopServer,
+} from "./workshop.ts";
 
 const visit = new Visit();
 const { SCREENSHOTS } = process.env;
@@ -59,8 +68,6 @@ test("a sealed task has one run across an offline pause and two devices, and a r
   };
 
   await staff.goto(`${board}/exam/tasks`);
-  await press(staff, "Remove all tasks");
-  await staff.locator("[data-confirmation]").getByRole("button", { name: "Remove" }).click();
   const files = Object.fromEntries(Object.entries(TASK).map(([name, text]) => [`vault/${name}`, strToU8(text)]));
   const buffer = Buffer.from(zipSync(files));
   await staff.getByLabel("ZIP file").setInputFiles({ name: "tasks.zip", mimeType: "application/zip", buffer });
@@ -70,6 +77,10 @@ test("a sealed task has one run across an offline pause and two devices, and a r
   await press(staff, "Add to the exam");
   await staff.getByText("2 tasks worth 9 points").waitFor();
   await inspect(staff, "tasks");
+  await staff.getByRole("link", { name: "Open the exam…" }).click();
+  await staff.getByText("Any time until you close the exam.").waitFor();
+  await inspect(staff, "opening");
+  await openExam(staff, board);
 
   const laptop = await visit.openDevice(server.url);
   const link = await joinWorkshop(laptop, server.url, code, "Ana");
@@ -81,6 +92,10 @@ test("a sealed task has one run across an offline pause and two devices, and a r
   assert.equal(await laptop.locator("#exam-intro").isVisible(), false, "the mock exam's rules");
   releaseScript();
   await laptop.getByText("A task has one run.").waitFor();
+  await laptop.getByText("Staff must admit you").waitFor();
+  await staff.getByRole("button", { name: "Admit all 1" }).waitFor();
+  await inspect(staff, "waiting");
+  await admitRoom(staff);
   await press(laptop, "Begin the exam");
   await laptop.getByRole("dialog").getByRole("button", { name: "Begin the exam" }).click();
   await laptop.getByRole("heading", { name: "Open the vault" }).waitFor();
@@ -138,7 +153,8 @@ test("a sealed task has one run across an offline pause and two devices, and a r
   await proctor("End", "End the exam");
   await phone.getByText("when staff release the results").waitFor();
   await phone.getByText("They count only if staff accept them.").waitFor({ timeout: 240_000 });
-  await proctor("Release results");
+  await proctor("Close the exam…", "Close the exam");
+  await proctor("Release results…", "Release results");
 
   const result = phone.getByText(/verified: 3 of 5 points. Flagged/);
   await result.filter({ hasNotText: "waiting for verification" }).waitFor({ timeout: 240_000 });

@@ -124,15 +124,39 @@ export async function createWorkshop(
     await page.getByLabel("Sealed").uncheck();
   }
   await page.getByRole("button", { name: "Create workshop" }).click();
-  return page.locator(".room-code").innerText();
+  const code = await page.locator(".room-code").innerText();
+  if (choice.includes("exam") && !sealed) {
+    await openExam(page, page.url());
+  }
+  return code;
+}
+
+/** Opens a draft exam now, and returns to the board. */
+export async function openExam(staff: Page, board: string): Promise<void> {
+  await staff.goto(`${board}/exam`);
+  await staff.getByRole("link", { name: "Open the exam…" }).click();
+  await staff.getByRole("button", { name: "Open the exam" }).click();
+  await staff.getByText("Learners can start.").waitFor();
+  await staff.goto(board);
+}
+
+/** Admits everyone whom the board, which must be open, lists as waiting. */
+export async function admitRoom(staff: Page): Promise<void> {
+  await staff.reload();
+  await staff.getByRole("button", { name: /^Admit all/ }).click();
+  await staff.getByText("Your change was saved.").waitFor();
 }
 
 /** Returns the learner's personal link. */
-export async function joinWorkshop(page: Page, base: string, code: string, name: string): Promise<string> {
+export async function joinWorkshop(page: Page, base: string, code: string, name: string, id = ""): Promise<string> {
   await page.goto(`${base}/join`);
   await page.getByLabel("Code").fill(code);
   await page.getByLabel("Your name").fill(name);
   await page.getByRole("button", { name: "Join" }).click();
+  if (id !== "") {
+    await page.getByLabel("Email address or student ID").fill(id);
+    await page.getByRole("button", { name: "Join" }).click();
+  }
   return page.getByLabel("Your personal link").inputValue();
 }
 

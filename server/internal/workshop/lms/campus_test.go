@@ -142,10 +142,10 @@ func (c *campus) connect(items ...string) *campus {
 	c.t.Helper()
 	c.deepLink(c.teacher, "teacher").Submit("/lti/account").Submit("/lti/connect", "workshop=new&title=Course")
 	c.teacher.Submit("/lti/pick", "item="+strings.Join(items, "&item=")).Expect(200)
-	if slices.Contains(items, workshop.ExamUnit) {
-		c.teacher.Submit("/lti/pick", "now=1").Expect(200)
-	}
 	c.launch(c.teacher, "teacher", items[0]).Expect(200, "Course")
+	if slices.Contains(items, workshop.ExamUnit) {
+		c.openExam("")
+	}
 	return c
 }
 
@@ -235,4 +235,17 @@ func (c *campus) expectPeople(want ...string) {
 	if !slices.Equal(got, want) {
 		c.t.Fatalf("the workshop has %q, want %q", got, want)
 	}
+}
+
+// openExam replaces the empty draft by the course's exam, which is not sealed, and opens that with some dates.
+func (c *campus) openExam(dates string) {
+	c.t.Helper()
+	c.staff("/settings", "title=Course&hints=1&sealed=0")
+	c.staff("/exam/open", dates)
+}
+
+func (c *campus) releaseExam() {
+	c.t.Helper()
+	c.staff("/exam/close", "")
+	c.staff("/exam/results", "")
 }

@@ -37,7 +37,7 @@ func TestALaunchOpensItsItem(t *testing.T) {
 			t.Errorf("each launch counts as another device: %q", devices)
 		}
 		if lesson, exam := c.link("lesson:put-and-get"), c.link(workshop.ExamUnit); lesson.Maximum != 0 ||
-			exam.Maximum != FullMarks {
+			exam.Maximum != 100 {
 			t.Errorf("a lesson has %v points and the exam %v", lesson.Maximum, exam.Maximum)
 		}
 

@@ -81,7 +81,7 @@ func TestWithheldResultsAreNotSent(t *testing.T) {
 
 	// Results that are withheld again while they wait in the outbox stay there, whatever staff retry.
 	c.Set(func(o *ltitest.Options) { o.Outage = true })
-	c.staff("/exam/results", "")
+	c.releaseExam()
 	c.settle(0)
 	c.staff("/exam/results", "withhold=1")
 	c.Set(func(o *ltitest.Options) { o.Outage = false })
@@ -89,10 +89,10 @@ func TestWithheldResultsAreNotSent(t *testing.T) {
 	c.page("/lms").Submit("/retry", "all=1")
 	c.expectGrades(time.Hour, "one Kill the leader 6/6")
 
-	c.staff("/exam/results", "")
-	c.expectGrades(0, "one Course 75/100", "one Kill the leader 6/6", "one Timed exam 3/6")
+	c.releaseExam()
+	c.expectGrades(0, "one Course 75/100", "one Kill the leader 6/6", "one Timed exam 50/100")
 	c.staff("/weights", "weight:=20&weight:exam:=80")
-	c.expectGrades(0, "one Course 60/100", "one Kill the leader 6/6", "one Timed exam 3/6")
+	c.expectGrades(0, "one Course 60/100", "one Kill the leader 6/6", "one Timed exam 50/100")
 }
 
 // onScore calls a function in place of the platform for each score, until that returns false.
@@ -109,7 +109,7 @@ func TestWithholdingStopsATurnInProgress(t *testing.T) {
 	c.settle(0)
 	c.override("one", ExamTask, "1")
 	c.override("two", ExamTask, "1")
-	c.staff("/exam/results", "")
+	c.releaseExam()
 	c.onScore(func(http.ResponseWriter, *http.Request) bool { c.staff("/exam/results", "withhold=1"); return false })
 	if c.settle(0); len(c.Scores()) != 1 {
 		t.Errorf("the LMS received %+v", c.Scores())

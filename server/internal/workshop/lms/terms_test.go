@@ -3,6 +3,7 @@ package lms_test
 import (
 	"encoding/json"
 	"fmt"
+	"net/url"
 	"regexp"
 	"slices"
 	"testing"
@@ -65,9 +66,8 @@ func TestTwoTerms(t *testing.T) {
 			a, b = "Group 1", "Group 2"
 		}
 		c.connect(ExerciseA)
-		c.deepLink(c.teacher, "teacher").Submit("/lti/pick", "item=exam:").Expect(200, "When does the exam open").
-			Submit("/lti/pick").Expect(422, "Enter when the exam opens").
-			Submit("/lti/pick", "opens="+c.date(10*day), "closes="+c.date(11*day)).Expect(200)
+		c.deepLink(c.teacher, "teacher").Submit("/lti/pick", "item=exam:").Expect(200)
+		c.openExam("opens=" + c.date(10*day) + "&closes=" + c.date(11*day))
 		first := c.workshop().ID
 		c.LimitAttempts(c.course, 1)
 		c.staff("/settings", "title=Course&due="+c.date(20*day))
@@ -99,9 +99,9 @@ func TestTwoTerms(t *testing.T) {
 		c.sitExam("one", 4)
 		startExam(c.sitExam("two", 1)).Expect(422, "no exam attempts left")
 		c.override("two", ExamTask, "2")
-		c.staff("/exam/results", "")
-		c.expectGrades(0, "one Kill the leader 6/6", "one Timed exam 4/6", "three Kill the leader 1/6",
-			"two Kill the leader 3/6", "two Timed exam 2/6")
+		c.releaseExam()
+		c.expectGrades(0, "one Kill the leader 6/6", "one Timed exam 66.67/100", "three Kill the leader 1/6",
+			"two Kill the leader 3/6", "two Timed exam 33.33/100")
 		certificate := site + regexp.MustCompile(`/certificate/\w+`).FindString(one.Send("/my/certificate", nil).Open("/my/").Body)
 		expectFirstTerm := func() {
 			t.Helper()
@@ -129,11 +129,11 @@ func TestTwoTerms(t *testing.T) {
 		c.launch(c.browser(), "four", workshop.ExamUnit).Expect(403, "Ask an instructor")
 		c.launch(c.teacher, "teacher", ExerciseA).Expect(200, `value="copy:`+first+`" checked`).
 			Submit("/lti/connect", "workshop=copy:"+first, "title=Second term", "day="+c.date(0)[:10]).
-			Expect(200, "When does the exam open", "cannot start it")
+			Expect(200, "Draft", "Only staff see it")
 		c.enrollIn("two") // who repeats the course
 		four := c.earn("four", ExerciseA, 5)
-		startExam(four).Expect(422, "has to set its dates")
-		c.teacher.Submit("/exam/dates", "now=1").Expect(200, "was saved")
+		startExam(four).Expect(404)
+		c.staff("/exam/open", "")
 		c.sitExam("four", 6)
 		startExam(c.sitExam("two", 5)).Expect(422, "no exam attempts left")
 		c.expectGrades(0, "four Kill the leader 5/6") // the results are withheld again
@@ -196,8 +196,8 @@ func TestDesignersAddContentWithoutSeeingGrades(t *testing.T) {
 		_, ticket := c.deepLink(b, "designer").Form("/lti/pick")
 		ExpectNoText(t, b.Body, "User one")
 		b.Submit("/lti/pick", "item=exam:").Expect(200)
-		startExam(c.launch(c.browser(), "one", workshop.ExamUnit)).Expect(422, "has to set its dates")
-		c.page("/history").Expect(200, "a designer or administrator chose", "sets its dates")
+		startExam(c.launch(c.browser(), "one", workshop.ExamUnit)).Expect(404)
+		c.page("/history").Expect(200, "a designer or administrator chose")
 		c.expectGrades(time.Hour, "one Kill the leader 6/6")
 
 		ticket.Set("account", "new")
@@ -215,20 +215,14 @@ func TestAllLinksOfAnInheritedCourseWork(t *testing.T) {
 	c.enroll("heir", ltitest.Instructor)
 	c.enroll("one", ltitest.Learner)
 	ExpectNoText(t, c.launch(c.teacher, "heir", ExerciseA).Submit("/lti/account").Body, "Create a copy")
-	c.teacher.Submit("/lti/connect", "workshop=new&title=Mine").Expect(200, "When does the exam open")
-	if w := c.workshop(); len(w.Tasks) != 3 {
+	c.teacher.Submit("/lti/connect", "workshop=new&title=Mine").Expect(200, "Draft", "Add tasks")
+	if w := c.workshop(); len(w.Tasks) != 2 || !w.HasExam() {
 		t.Errorf("the grade columns have added %q", w.Tasks)
 	}
 	if b := c.launch(c.browser(), "one", "lesson:put-and-get"); b.URL.Path != "/lessons/put-and-get/" {
 		t.Errorf("the link without a column opens %s", b.URL)
 	}
-	startExam(c.launch(c.browser(), "one", workshop.ExamUnit).Expect(200, "not open yet")).Expect(422, "has to set its dates")
-}
-
-func TestAPickerRequestWithoutAskOpensTheExam(t *testing.T) {
-	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
-	c.deepLink(c.teacher, "teacher").Submit("/lti/pick", "ask=", "item=exam:").Expect(200)
-	startExam(c.launch(c.browser(), "one", workshop.ExamUnit)).Expect(200)
+	startExam(c.launch(c.browser(), "one", workshop.ExamUnit).Expect(200, "not open yet")).Expect(404)
 }
 
 func TestTestUsersAreMarked(t *testing.T) {
@@ -262,10 +256,17 @@ func TestDuplicatesAreResolvedBeforeAnAttempt(t *testing.T) {
 	owner, id := c.passwordAccount("Owner")
 	base := site + "/class/w/" + id
 	owner.Open(base+"/items/add").Submit("/items/add", "exam=1").
-		Open(base+"/settings").Submit("/settings", "title=Earlier&exam-attempts=1")
+		Open(base+"/settings").Submit("/settings", "title=Earlier&exam-attempts=1&sealed=0").
+		Open(base + "/exam/open").Submit("/exam/open")
 	code := Column(t, c.store, "SELECT code FROM workshops")[0]
-	startExam(c.browser().Open(site+"/join").Submit("/join", "code="+code, "name=One, User")).Expect(200)
-	namesake := c.browser().Open(site+"/join").Submit("/join", "code="+code, "name=two")
+	join := func(name string) *Browser {
+		b := c.browser().Open(site+"/join").Submit("/join", "code="+code, "name="+name)
+		waiting := Column(t, c.store, "SELECT id FROM learners WHERE admitted = 0")
+		owner.Send(base+"/exam/admit", url.Values{"people": waiting}).Expect(200)
+		return b
+	}
+	startExam(join("One, User")).Expect(200)
+	namesake := join("two")
 	c.wait(time.Hour)
 
 	account := Column(t, c.store, "SELECT id FROM instructors")[0]
@@ -287,6 +288,34 @@ func TestDuplicatesAreResolvedBeforeAnAttempt(t *testing.T) {
 
 	c.enroll("three", ltitest.Learner)
 	c.settle(time.Hour)
-	startExam(c.browser().Open(site+"/join").Submit("/join", "code="+code, "name=three")).Expect(422, "twice")
+	startExam(join("three")).Expect(422, "twice")
 	startExam(c.launch(c.browser(), "three", workshop.ExamUnit)).Expect(200)
+}
+
+func TestStudentViewShowsTheExamOnlyToStaff(t *testing.T) {
+	inBothModes(t, func(t *testing.T, c *campus) {
+		c.connect(ExerciseA).settle(0)
+		c.deepLink(c.teacher, "teacher").Submit("/lti/pick", "item=exam:").Expect(200)
+		c.staff("/exam/tasks", "task="+ExerciseB)
+		user := "teacher"
+		if c.mode == ltitest.Canvas {
+			user = "view"
+			c.enroll(user, ltitest.StudentView)
+		} else {
+			c.Set(func(o *ltitest.Options) {
+				o.AlterClaims = func(claims Object) { claims[claim+"roles"] = []string{"Learner"} }
+			})
+		}
+		task := site + "/api/v1/class/exercises/" + c.workshop().ExamItems()[0].ID
+		for _, state := range []string{"/exam/open", "/exam/draft"} {
+			designer := c.launch(c.browser(), user, workshop.ExamUnit).Expect(200, "only to the workshop's staff")
+			startExam(designer).Expect(404)
+
+			startExam(c.launch(c.teacher, user, workshop.ExamUnit)).Expect(200) // it uses no attempt
+			c.teacher.Open(task).Expect(200, "Do it")
+			designer.Open(task).Expect(404)
+			c.staff("/exam/attempts", "change=end")
+			c.staff(state, "") // and does not lock the tasks
+		}
+	})
 }

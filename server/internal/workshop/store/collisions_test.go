@@ -128,6 +128,7 @@ var collisions = map[string]func(c *collision){
 	"a merged person starts the exam with both entries": func(c *collision) {
 		ids := []string{c.learner().ID, c.learner().ID}
 		NoError(c.T, c.stores[0].People.Merge(c.Context(), c.w, ids[1], ids[0]))
+		NoError(c.T, c.stores[0].People.Admit(c.Context(), c.w, ids))
 		c.race(func(s *store.Store, i int) error {
 			l, err := s.Records.Learner(c.Context(), ids[i])
 			if err != nil {
@@ -170,8 +171,9 @@ func TestCollisions(t *testing.T) {
 			}
 			for range rounds {
 				var err error
-				c.w, err = AddWorkshop(t.Context(), s, "owner", workshop.Rules{Title: "W"}, "", []*workshop.Edition{{ID: ExerciseA}})
+				c.w, err = AddWorkshop(t.Context(), s, "owner", workshop.Rules{Title: "W"}, "", []*workshop.Edition{{ID: ExerciseA}, {ID: ExamTask, Exam: true}})
 				NoError(t, err)
+				Execute(t, s, "UPDATE workshops SET exam_undated = 0")
 				test(c)
 			}
 		})

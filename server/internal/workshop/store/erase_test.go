@@ -46,6 +46,7 @@ func TestDeletedPeopleAreErased(t *testing.T) {
 		"learner", people[1].ID, "exercise", "kill-the-leader", "points", "1", "reason", "was in hospital")
 	private := []string{"Alias Name", "Bob Private", "a private command", "was in hospital", people[1].ID}
 	expectOnDisk(t, dir, true, private...)
+	Execute(t, r.Store, "UPDATE workshops SET approve_erasure = 0")
 	bob.SendForm("/my/delete")
 	if _, err := AddSubmission(ctx, r.Store, people[1].ID, "kill-the-leader", []byte("{}")); !errors.Is(err, workshop.ErrNone) {
 		t.Errorf("an upload that finished after the deletion: %v", err)

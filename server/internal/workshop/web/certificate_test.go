@@ -197,7 +197,7 @@ func TestACertificateRevealsNoWithheldResult(t *testing.T) {
 	if after := seen(); after != before || !strings.Contains(after, "when the exam results") {
 		t.Errorf("before the exam:\n%s\nafter it:\n%s", before, after)
 	}
-	c.Staff("/exam/results", "")
+	c.ReleaseExam()
 	link := publish(ana)
 	expectCertificate(c, link, "100% (weighted total)", "verified every point")
 	c.Staff("/exam/results", "withhold=1")

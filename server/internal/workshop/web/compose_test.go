@@ -24,13 +24,16 @@ func poolIDs(c *Course) (ids []string) {
 	return ids
 }
 
-func TestSealedIsPreselectedButNotAssumed(t *testing.T) {
+func TestOnlyADraftCanBeSealedOrComposed(t *testing.T) {
 	c := NewCourse(t, "exam=1")
-	ExpectText(t, c.Instructor.Do(200, "GET /class/new", ""), `name="sealed" value="1" checked`)
 	c.ExpectItems(ExamTask)
+	refuse(c, "/settings", "title=Course&sealed=1", "Return to draft")
+	c.Staff("/exam/draft", "")
 	refuse(c, "/exam/tasks", "task="+ExerciseA, "Only a sealed exam")
 
 	c.Staff("/settings", "title=Course&sealed=1")
+	c.ExpectItems("")
+	c.Staff("/exam/tasks", "task="+ExamTask)
 	c.Staff("/exam/tasks", "task="+ExerciseA)
 	composed := strings.Join(examKeys(c), " ")
 	c.Staff("/settings", "title=Renamed")
@@ -43,7 +46,11 @@ func TestSealedIsPreselectedButNotAssumed(t *testing.T) {
 	c.Staff("/items/add", "exam=1")
 	c.ExpectItems(composed)
 
+	c.OpenExam()
+	refuse(c, "/exam/tasks", "task="+ExerciseB, "Return to draft")
+	refuse(c, "/exam/tasks/change", "remove=all", "Return to draft")
 	c.NewClient().Join("Ana").Do(200, examRoute, "{}")
+	refuse(c, "/exam/draft", "", "can no longer change")
 	refuse(c, "/settings", "title=Course&sealed=0", "can no longer change")
 	refuse(c, "/exam/tasks", "task="+ExerciseB, "can no longer change")
 	refuse(c, "/exam/tasks/change", "remove=all", "can no longer change")
@@ -56,7 +63,6 @@ func TestSealedIsPreselectedButNotAssumed(t *testing.T) {
 
 func TestComposingAnExam(t *testing.T) {
 	c := NewCourse(t, "exam=1&sealed=1&exam-attempts=1&withhold-exam=1&task="+ExerciseA)
-	c.Staff("/exam/tasks/change", "remove=all")
 	ExpectText(t, c.Page("/exam/tasks"), "The exam has no tasks")
 	c.Staff("/exam/tasks", "task="+IncidentItem)
 	if status, body := c.UploadTasks(Zip(PrivateTask("a/", "first"), PrivateTask("b/", "second")),

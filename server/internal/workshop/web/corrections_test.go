@@ -374,6 +374,7 @@ func TestRegradesWaitForSubmissionsAndReportFailures(t *testing.T) {
 // the keys of the two items.
 func poolExam(t *testing.T) (c *Course, drew [2]*Client, fixed, pool string) {
 	c = NewCourse(t, "exam=1&sealed=1&"+examSettings)
+	c.Staff("/exam/tasks", "task="+ExamTask)
 	c.Judge = bonusJudge
 	files := [2]map[string]string{PrivateTask("a/", "AAA"), PrivateTask("b/", "BBB")}
 	for _, task := range files {
@@ -384,6 +385,7 @@ func poolExam(t *testing.T) (c *Course, drew [2]*Client, fixed, pool string) {
 	if status, body := c.UploadTasks(Zip(files[0], files[1]), "draws=1&points=12"); status != 303 {
 		t.Fatal(body)
 	}
+	c.OpenExam()
 	fixed, pool = examKeys(c)[0], examKeys(c)[1]
 	for n := 0; drew[0] == nil || drew[1] == nil; n++ {
 		b := c.NewClient().Join(fmt.Sprint("Learner ", n))

@@ -195,7 +195,7 @@ func TestWithheldResults(t *testing.T) {
 	}
 	c.ExpectTotal(6)
 
-	c.Staff("/exam/results", "")
+	c.ReleaseExam()
 	c.Staff("/settings", examSettings) // a request that omits the setting
 	ExpectText(t, seen(ana), "Passed and verified: 6 of 6", "etcdctl put", "Weighted total: 50%")
 	c.Staff("/exam/results", "withhold=1")

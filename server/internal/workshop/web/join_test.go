@@ -20,8 +20,9 @@ func TestJoiningARoster(t *testing.T) {
 	}
 	people := c.Workshop().Learners
 	for _, test := range []struct{ typed, want string }{
-		{"özge örnek", "/my/"},
-		{"Example, Ada", "/my/"},
+		{"özge örnek&identifier=x3@example.org", "/my/"},
+		{"Example, Ada", "To show that it is yours"},
+		{"Example, Ada&identifier=0012", "/my/"},
 		{"Jose Ejemplo", "Are you José Ejemplo?"},
 		{"Pat O’Example", "Are you Pat O&#39;Example?"},
 		{"Last Zed", "Are you Zed Last?"},

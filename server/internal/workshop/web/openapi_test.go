@@ -189,6 +189,7 @@ func TestAnswersAreAsDescribed(t *testing.T) {
 	items, err := workshop.Composition{Sources: []workshop.TaskSource{{Edition: task}}}.Items(ada, nil, ada.Lab)
 	NoError(t, err)
 	NoError(t, s.Workshops.AddItems(t.Context(), ada, items, "a sealed task"))
+	Execute(t, s, "UPDATE workshops SET exam_undated = 0")
 	sealed := items[0].ID
 	seen := map[string]bool{}
 	for _, ask := range []struct {

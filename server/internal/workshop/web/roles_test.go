@@ -93,7 +93,7 @@ var access = []struct{ route, body, comes string }{
 	{"GET /class/w/{id}/grades/{learner}/kill-the-leader/report/run.json?run={run}", "", staffRead},
 	{"GET /my/reports/exam-task", "", "/join page 403 page /join /join /join /join"},
 	{"GET /my/reports/exam-task/run.json?run={exam-run}", "", "/join page 403 404 /join /join /join /join"},
-	{"POST /class/w/{id}/exam/results", "", instructorsChange},
+	{"POST /class/w/{id}/exam/results", "withhold=1", instructorsChange},
 	{"POST /class/w/{id}/announcements", "message=Hello", staffChange},
 	{"POST /class/w/{id}/announcements/withdraw", "announcement={announcement}", staffChange},
 	{"GET /class/w/{id}/groups?group=A", "", staffRead},
@@ -113,8 +113,12 @@ var access = []struct{ route, body, comes string }{
 	{"GET /class/w/{id}/lms", "", staffRead},
 	{"POST /class/w/{id}/lms/{course}/retry", "", staffChange},
 	{"POST /class/w/{id}/lms/{course}/groups", "on=1", instructorsChange},
-	{"GET /class/w/{id}/exam/dates", "", staffRead},
-	{"POST /class/w/{id}/exam/dates", "now=1", instructorsChange},
+	{"GET /class/w/{id}/exam/open", "", staffRead},
+	{"POST /class/w/{id}/exam/open", "closes=2090-01-01T00:00", instructorsChange},
+	{"POST /class/w/{id}/exam/close", "", instructorsChange},
+	{"POST /class/w/{id}/exam/draft", "", "/class/ /class/ /class/ /class/ 422 404 403 422"},
+	{"POST /class/w/{id}/exam/admit", "people={waiting}", staffChange},
+	{"POST /class/w/{id}/exam/admit", "withdraw={learner}", staffChange},
 	// The tests of package lms have a person who has left, and a likely duplicate.
 	{"POST /class/w/{id}/people/{learner}/end-access", "", "/class/ /class/ /class/ /class/ 422 404 403 422"},
 	{"POST /class/w/{id}/people/{learner}/different", "into={other}", "/class/ /class/ /class/ /class/ 422 404 403 422"},
@@ -271,6 +275,7 @@ func newTown(t *testing.T) *town {
 			},
 		})
 		must(err)
+		Execute(t, s, "UPDATE workshops SET exam_undated = 0")
 		must(s.People.ImportRoster(ctx, w, &sheet.Roster{Entries: []sheet.Entry{{Name: "Ivy of " + instructor}}})) // has not joined yet
 		ids := map[string]string{"{id}": w.ID, "{code}": w.Code}
 		for i, name := range learners {
@@ -296,15 +301,16 @@ func newTown(t *testing.T) *town {
 			must(StoreResult(ctx, s, examRun))
 			ids["{learner}"], ids["{link}"], ids["{run}"], ids["{recording}"] = l.ID, word, one.ID, RecordingText(e.ID, seed, 2)
 		}
-		for _, name := range []string{"merged", "deleted"} {
+		for _, name := range []string{"merged", "deleted", "waiting"} {
 			l, _, err := AddLearner(ctx, s, w, name)
 			must(err)
 			ids["{"+name+"}"] = l.ID
 		}
 		must(s.People.Merge(ctx, w, ids["{merged}"], ids["{other}"]))
 		must(s.People.ImportRoster(ctx, w, &sheet.Roster{Entries: []sheet.Entry{{Name: "Uma", Key: "7"}}}))
-		claimed, _, err := AddLearner(ctx, s, w, "Uma")
+		claimed, _, err := s.People.JoinWith(ctx, w, workshop.JoinRequest{Name: "Uma", Identifier: "7"})
 		must(err)
+		must(s.People.Admit(ctx, w, []string{ids["{learner}"], ids["{other}"]}))
 		ids["{claimed}"], ids["{announcement}"] = claimed.ID, workshop.NewID()
 		must(s.Live.Announce(ctx, w, ids["{announcement}"], "Welcome"))
 		must(s.Exams.StartExam(ctx, &workshop.Learner{ID: ids["{other}"]}, 600))
@@ -386,11 +392,11 @@ func came(w *httptest.ResponseRecorder, changed bool) string {
 func TestEveryRouteByEveryRole(t *testing.T) {
 	c := newTown(t)
 	s, app := c.store, c.app
-	whole, before := Dump(t, s), Dump(t, s, "sessions", "memberships", "seen")
+	whole, before := Dump(t, s), Dump(t, s, "sessions", "memberships", "learner_devices", "seen")
 	for _, row := range access {
 		for i, want := range strings.Fields(row.comes) {
 			w := c.ask(app, everybody[i], row.route, row.body, c.adas)
-			got := came(w, Dump(t, s, "sessions", "memberships", "seen") != before)
+			got := came(w, Dump(t, s, "sessions", "memberships", "learner_devices", "seen") != before)
 			if got != want || got == "done" && strings.HasPrefix(row.route, "GET ") {
 				t.Errorf("%s, %s: %s, expected %s: %s", row.route, everybody[i], got, want, w.Body)
 			}
@@ -426,7 +432,7 @@ func TestBelowOnesOwnWorkshop(t *testing.T) {
 	s, app := c.store, c.app
 	before, asked := Dump(t, s), 0
 	for _, row := range access {
-		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}", "{claimed}", "{announcement}", "{token}", "{course}"} {
+		for _, strange := range []string{"{learner}", "{other}", "{run}", "{failed}", "{work}", "{section}", "{merged}", "{deleted}", "{invited}", "{presentation}", "{claimed}", "{waiting}", "{announcement}", "{token}", "{course}"} {
 			if !strings.Contains(row.route, "{id}") || !strings.Contains(row.route+row.body, strange) {
 				continue
 			}

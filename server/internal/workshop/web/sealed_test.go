@@ -69,7 +69,7 @@ func expectRelation(b *Client, r *Run, want workshop.Relation) {
 
 // sealedExam has one task, which Ana has opened.
 func sealedExam(t *testing.T, settings string) (c *Course, ana *Client, task string, run *Run) {
-	c = NewCourse(t, "exam=1&"+settings)
+	c = NewSealedCourse(t, settings)
 	c.Judge, ana, task = lastCommandCounts, c.NewClient().Join("Ana"), examKeys(c)[0]
 	ana.Do(200, examRoute, "{}")
 	return c, ana, task, ana.Save(startSealed(ana, task))
@@ -228,7 +228,7 @@ func TestDeclinedWorkKeepsItsReasonAfterReopening(t *testing.T) {
 }
 
 func TestASealedAttemptThatARestoreHasLost(t *testing.T) {
-	c := NewCourse(t, "exam=1&"+sealedSettings)
+	c := NewSealedCourse(t, sealedSettings)
 	c.Judge = lastCommandCounts
 	ana, task := c.NewClient().Join("Ana"), examKeys(c)[0]
 	restore := Snapshot(t, c.Store)
@@ -268,7 +268,7 @@ func TestAPrivateTaskAppearsOnlyWhereItMust(t *testing.T) {
 		delivery = "GET /api/v1/class/exercises/:exercise; GET /api/v1/class/work/:exercise"
 		reports  = "GET /my/reports/:exercise secret; GET /my/reports/:exercise/run.json"
 		// Staff see the task where they compose and correct the exam and review its runs, but not in exports.
-		staff = `^GET /class/w/:id/(exam/tasks|statistics|corrections|preview/:exercise|runs/:run|grades/:learner/:exercise/report(/run.json)?)( secret)?$`
+		staff = `^GET /class/w/:id/(exam/tasks|exam/open|statistics|corrections|preview/:exercise|runs/:run|grades/:learner/:exercise/report(/run.json)?)( secret)?$`
 	)
 	run := "none"
 	search := func(phase, anaSees string) {
@@ -295,6 +295,8 @@ func TestAPrivateTaskAppearsOnlyWhereItMust(t *testing.T) {
 			}
 		}
 	}
+	search("in the draft", "")
+	c.OpenExam()
 	search("before", "")
 	ana.Do(200, examRoute, "{}")
 	run = ana.Save(startSealed(ana, task).Commands(2)).ID
@@ -305,7 +307,7 @@ func TestAPrivateTaskAppearsOnlyWhereItMust(t *testing.T) {
 	proctor(c, "end")
 	run = c.Grade().Rows[0].Cells[1].Best
 	search("after", "")
-	c.Staff("/exam/results", "")
+	c.ReleaseExam()
 	search("after the release", reports)
 	ExpectText(t, c.Page("/grades/"+ana.Learner+"/"+task+"/report"), "marker-text", "marker-secret-solution")
 }
@@ -366,8 +368,10 @@ func sealedRoutes(c *Course, staff bool, learner, task, run string) (all []seale
 
 func TestATaskOpenedOfflineAfterAKnownPauseIsNotFlagged(t *testing.T) {
 	for breaks, flagged := range map[string]bool{`"breaks":1,`: false, `"breaks":0,`: true, "": true} {
-		c := NewCourse(t, "exam=1&"+sealedSettings)
+		c := NewSealedCourse(t, sealedSettings)
+		c.Staff("/exam/draft", "")
 		c.Staff("/exam/tasks", "task="+ExerciseA)
+		c.OpenExam()
 		c.Judge = lastCommandCounts
 		ana := c.NewClient().Join("Ana")
 		ana.Do(200, examRoute, "{}")

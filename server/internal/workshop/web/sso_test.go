@@ -179,6 +179,7 @@ func TestSigningInClaimsAPlaceOnTheRoster(t *testing.T) {
 	s.asLearner("Listed One", "one@example.edu?", s.code).Expect(403, "is not on it")
 	b := s.asLearner("one", "one@example.edu", s.code).Expect(200, "You are Listed One.")
 	s.asLearner("other", "one@example.edu", s.code).Expect(403, "is not on it")
+	s.staff("/settings", "title=Course&approve-erasure=0")
 	b.Send("/my/delete", nil)
 	if left := Column(t, s.store, "SELECT subject FROM learner_identities"); len(left) > 0 {
 		t.Errorf("erasure left %q", left)

@@ -43,7 +43,7 @@ func TestATokenReadsGradesAndTheRoster(t *testing.T) {
 		}
 	}
 	ExpectText(t, script.Do(200, gradesRoute, ""), `"total": 4`, "\"withheld\": [\n    \""+ExamTask+"\"\n  ]")
-	c.Staff("/exam/results", "")
+	c.ReleaseExam()
 	ExpectNoText(t, script.Do(200, gradesRoute, ""), "withheld")
 	ExpectText(t, script.Do(200, rosterRoute, ""),
 		`{"id":"`+ana.Learner+`","name":"Ana","joined":true}`, `"email":"ben@example.org"`, `"group":"Blue","joined":false`)

@@ -34,7 +34,8 @@ type Course struct {
 	ID, Code   string
 }
 
-// NewCourse creates a workshop from the fields of the form for new workshops.
+// NewCourse creates a workshop from the fields of the form for new workshops. Unless those say otherwise, it has no
+// restrictions, and an exam that has tasks is open. With the field "defaults", it is as the form leaves it.
 func NewCourse(t *testing.T, form string, options ...func(*handler.Config)) *Course {
 	c := &Course{T: t, dir: t.TempDir(), Now: time.Date(2030, 1, 7, 9, 0, 0, 0, time.UTC), Judge: PointPerCommand}
 	c.options = options
@@ -54,9 +55,43 @@ func (c *Course) create(form string) *Course {
 	NoError(c.T, err)
 	c.Instructor = c.NewClient()
 	c.Instructor.Do(303, "POST /class/setup/"+word, "password=correct horse")
+	defaults := strings.Contains(form, "defaults")
+	if !defaults { // a checkbox is on if any of its values is 1, and a number has its first value
+		form += "&sealed=0&withhold-exam=0&approve-erasure=0&exam-attempts=0"
+	}
 	c.ID = strings.TrimPrefix(c.Instructor.Do(303, "POST /class/new", "title=Course&"+form), "/class/w/")
 	c.Code = c.Workshop().Code
+	if !defaults && c.Workshop().HasExamTasks() {
+		c.OpenExam()
+	}
 	return c
+}
+
+// OpenExam opens the exam with the dates that its section has.
+func (c *Course) OpenExam() {
+	c.T.Helper()
+	dates, form := c.Workshop().ExamDates(), url.Values{}
+	for field, date := range map[string]time.Time{"opens": dates.Opens, "due": dates.Due, "closes": dates.Closes} {
+		if !date.IsZero() {
+			form.Set(field, date.Format(time.RFC3339))
+		}
+	}
+	c.Staff("/exam/open", form.Encode())
+}
+
+// NewSealedCourse is [NewCourse] with a sealed exam of [ExamTask], which is open.
+func NewSealedCourse(t *testing.T, form string, options ...func(*handler.Config)) *Course {
+	c := NewCourse(t, "exam=1&sealed=1&"+form, options...)
+	c.Staff("/exam/tasks", "task="+ExamTask)
+	c.OpenExam()
+	return c
+}
+
+// ReleaseExam closes the exam, and releases its results.
+func (c *Course) ReleaseExam() {
+	c.T.Helper()
+	c.Staff("/exam/close", "")
+	c.Staff("/exam/results", "")
 }
 
 // Restart replaces the server by a new one on the same database.
@@ -153,8 +188,23 @@ func (b *Client) Do(want int, route, body string) string {
 	return text
 }
 
-// Join joins the course under a name, and returns the client.
+// Join joins the course under a name, with its ID if the roster has one, and returns the client. They may start the
+// exam, as if staff had admitted them, but the history and the clock are unchanged.
 func (b *Client) Join(name string) *Client {
+	b.T.Helper()
+	people, err := b.Store.Records.Learners(b.T.Context(), b.ID)
+	NoError(b.T, err)
+	for _, l := range people {
+		if l.EntryNamed(name) != "" && l.RosterID() != "" {
+			name += "&identifier=" + url.QueryEscape(l.Key)
+		}
+	}
+	Execute(b.T, b.Store, "UPDATE learners SET admitted = 1 WHERE id = '"+b.JoinUnadmitted(name).Learner+"'")
+	return b
+}
+
+// JoinUnadmitted only submits the join form.
+func (b *Client) JoinUnadmitted(name string) *Client {
 	b.T.Helper()
 	_, b.Link, _ = strings.Cut(b.Do(303, "POST /join", "code="+b.Code+"&name="+name), "link=")
 	l, err := b.Store.People.ByLink(b.T.Context(), b.Link)

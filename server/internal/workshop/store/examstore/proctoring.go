@@ -117,15 +117,3 @@ func (s *Store) SetExamAllowance(ctx context.Context, w *workshop.Workshop, id s
 			workshop.Count(attempts, "extra attempt")), s.work.RegradePerson(tx, l.ID)
 	})
 }
-
-// ReleaseExam shows learners their exam results, or withholds them again.
-func (s *Store) ReleaseExam(ctx context.Context, w *workshop.Workshop, release bool) error {
-	return s.workshops.ChangeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
-		if release {
-			_, err := tx.Exec("UPDATE workshops SET exam_released = ? WHERE id = ?", s.db.Micros(), w.ID)
-			return "Released the exam results", err
-		}
-		_, err := tx.Exec("UPDATE workshops SET exam_released = 0, withhold_exam = 1 WHERE id = ?", w.ID)
-		return "Withheld the exam results", err
-	})
-}

@@ -15,7 +15,6 @@ type LinkedItems struct {
 	Items   []*workshop.Item
 	What    string // describes the change in the history
 	Restore bool   // also add those that staff have removed
-	Undated bool   // an exam among them waits for its dates
 }
 
 // AddLinkedItems skips the items that the workshop has by now, so that simultaneous launches add each only once.
@@ -23,38 +22,14 @@ func (s *Store) AddLinkedItems(ctx context.Context, w *workshop.Workshop, add Li
 	return s.workshops.ChangeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		had, err := sqldb.SelectAll(ctx, tx, func(it *workshop.Item) []any { return []any{&it.Kind, &it.ID} },
 			`SELECT kind, exercise FROM tasks WHERE workshop = ?1 AND removed * ?2 = 0
-			UNION ALL SELECT 'lesson', lesson FROM readings WHERE workshop = ?1 AND removed * ?2 = 0`, w.ID, sqldb.Bit(add.Restore))
+			UNION ALL SELECT 'lesson', lesson FROM readings WHERE workshop = ?1 AND removed * ?2 = 0
+			UNION ALL SELECT 'exam', '' FROM workshops WHERE id = ?1 AND exam_undated = 1`, w.ID, sqldb.Bit(add.Restore))
 		items := slices.DeleteFunc(slices.Clone(add.Items), func(it *workshop.Item) bool {
 			return slices.ContainsFunc(had, func(other *workshop.Item) bool { return other.Unit() == it.Unit() })
 		})
 		if err != nil || len(items) == 0 {
 			return "", err
 		}
-		if add.Undated && slices.ContainsFunc(items, func(it *workshop.Item) bool { return it.Kind == workshop.ExamItem }) {
-			if _, err := tx.Exec("UPDATE workshops SET exam_undated = 1 WHERE id = ?", w.ID); err != nil {
-				return "", err
-			}
-		}
 		return add.What, workshopstore.InsertItems(tx, w.ID, items)
-	})
-}
-
-// SetExamDates moves the exam into a section from [workshop.Workshop.ExamSection], and stores that.
-func (s *Store) SetExamDates(ctx context.Context, w *workshop.Workshop, section workshop.Section) error {
-	all := slices.Clone(w.Sections)
-	if section.ID == "" {
-		section.ID, all = workshop.NewID(), append(all, &section)
-	} else {
-		all[w.SectionIndex(section.ID)] = &section
-	}
-	return s.workshops.ChangeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
-		if err := workshopstore.WriteSections(tx, w.ID, all); err != nil {
-			return "", err
-		}
-		if _, err := tx.Exec("UPDATE tasks SET section = ? WHERE workshop = ? AND kind = 'exam'", section.ID, w.ID); err != nil {
-			return "", err
-		}
-		_, err := tx.Exec("UPDATE workshops SET exam_undated = 0 WHERE id = ?", w.ID)
-		return "Set the exam's dates " + workshopstore.DescribeDates(section), err
 	})
 }

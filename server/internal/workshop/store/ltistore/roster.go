@@ -159,9 +159,13 @@ func (u *rosterUpdate) admitLearner(who workshop.Identity, test bool) (*workshop
 	if profile.Name != "" {
 		err = peoplestore.SetName(u.tx, l.EntryID(), profile.Name)
 	}
+	if err == nil && !l.Admitted {
+		err = peoplestore.MarkAdmitted(u.tx, l.EntryID())
+	}
 	if err == nil && (profile.Email != "" || test != l.Test) {
 		_, err = u.tx.Exec("UPDATE learners SET email = coalesce(nullif(?, ''), email), test_user = ? WHERE id = ?",
 			profile.Email, sqldb.Bit(test), l.EntryID())
+		l.Test = test
 	}
 	if err != nil || l.Left.IsZero() && l.Deleted.IsZero() {
 		return l, err

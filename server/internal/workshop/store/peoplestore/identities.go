@@ -94,6 +94,9 @@ func (s *Store) JoinSignedIn(ctx context.Context, w *workshop.Workshop, who work
 		} else if l, err = s.Enroll(tx, w.ID, l, who); err != nil {
 			return err
 		}
+		if err := admitSignedIn(tx, l, facts.Person != nil); err != nil {
+			return err
+		}
 		return records.CheckCapacity(tx, w.ID)
 	})
 	return l, err
@@ -136,6 +139,9 @@ func (s *Store) LinkLearner(ctx context.Context, w *workshop.Workshop, l *worksh
 			"SELECT count(*) FROM learner_identities WHERE issuer = ?2 AND learner IN "+sqldb.PersonEntries, l.ID, who.Issuer)
 		if err == nil {
 			err = sqldb.RequireRow(tx, "learners", l.EntryID())
+		}
+		if err == nil {
+			err = admitSignedIn(tx, l, l.OnRoster() && who.MatchPlace([]*workshop.Learner{l}) == 0)
 		}
 		if err != nil {
 			return err

@@ -1,6 +1,7 @@
 package peoplestore
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"errors"
@@ -13,7 +14,7 @@ import (
 )
 
 // JoinWith adds a person to a workshop or claims their roster entry, and returns their personal link's secret. It can
-// ask about a similar name, and tell namesakes apart by their roster IDs.
+// ask about a similar name, and for the email address or ID that the roster has.
 func (s *Store) JoinWith(
 	ctx context.Context, w *workshop.Workshop, request workshop.JoinRequest,
 ) (l *workshop.Learner, word string, err error) {
@@ -51,8 +52,13 @@ func (s *Store) JoinWith(
 			return records.CheckCapacity(tx, w.ID)
 		}
 		err = sqldb.CheckCount(tx, 0, workshop.ErrSignInEntry, "SELECT count(*) FROM learner_identities WHERE learner IN "+sqldb.PersonEntries, l.ID)
-		if err != nil {
+		if err := cmp.Or(err, request.CheckProof(l)); err != nil {
 			return err
+		}
+		if request.Proves(l) {
+			if err := MarkAdmitted(tx, l.EntryID()); err != nil {
+				return err
+			}
 		}
 		if l.Unnamed() && l.EntryNamed(request.Name) == "" {
 			if err := s.nameEntry(ctx, tx, l, request.Name); err != nil {

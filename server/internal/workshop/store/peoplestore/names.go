@@ -91,7 +91,8 @@ func (s *Store) VacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempt
 	// The link in hash may have been sent to the person on the roster, and must not lead them to someone else's work.
 	return fresh, sqldb.ExecAll(tx, []string{
 		`UPDATE learners SET key = '', email = '', lms = '', group_name = '', until = 0, extra_minutes = 0, extra_attempts = 0,
-			erased_attempts = 0, left_course = 0, test_user = 0, hash = 'none of ' || id WHERE id IN ` + sqldb.PersonEntries,
+			erased_attempts = 0, left_course = 0, test_user = 0, admitted = 0, invited = 0, hash = 'none of ' || id
+			WHERE id IN ` + sqldb.PersonEntries,
 		"DELETE FROM extensions WHERE learner IN " + sqldb.PersonEntries,
 	}, l.ID)
 }

@@ -13,12 +13,14 @@ import (
 // maxLinks is how many of the links that a learner creates stay valid.
 const maxLinks = 20
 
+func linkHash(word string) string { return workshop.Hash(strings.ToLower(strings.TrimSpace(word))) }
+
 // ByLink finds the owner of a personal link.
 func (s *Store) ByLink(ctx context.Context, word string) (*workshop.Learner, error) {
 	var id string
 	err := s.db.Read.QueryRowContext(ctx,
 		"SELECT id FROM learners WHERE hash = ?1 UNION ALL SELECT learner FROM personal_links WHERE hash = ?1",
-		workshop.Hash(strings.ToLower(strings.TrimSpace(word)))).Scan(&id)
+		linkHash(word)).Scan(&id)
 	if err != nil {
 		return nil, sqldb.TranslateNoRows(err)
 	}
@@ -44,7 +46,7 @@ func (s *Store) addLink(tx *sql.Tx, entry string) (string, error) {
 func (s *Store) ReplaceLinks(ctx context.Context, w *workshop.Workshop, learner string) (string, error) {
 	word, hash := workshop.NewSecret()
 	return word, s.records.ChangePerson(ctx, w, learner, func(tx *sql.Tx, l *workshop.Learner) (string, error) {
-		if _, err := tx.Exec("UPDATE learners SET hash = ? WHERE id = ?", hash, l.ID); err != nil {
+		if _, err := tx.Exec("UPDATE learners SET hash = ?, invited = 1 WHERE id = ?", hash, l.ID); err != nil {
 			return "", err
 		}
 		return "Replaced the personal link of " + l.Name, sqldb.ExecAll(tx, []string{
@@ -68,7 +70,7 @@ func (s *Store) Invite(ctx context.Context, w *workshop.Workshop) (people []*wor
 				continue
 			}
 			word, hash := workshop.NewSecret()
-			if _, err := tx.Exec("UPDATE learners SET hash = ? WHERE id = ?", hash, l.ID); err != nil {
+			if _, err := tx.Exec("UPDATE learners SET hash = ?, invited = 1 WHERE id = ?", hash, l.ID); err != nil {
 				return err
 			}
 			people, words = append(people, l), append(words, word)

@@ -20,10 +20,11 @@ func LoadPeople(ctx context.Context, db sqldb.Querier, where string, args ...any
 			sqldb.TimeColumn(&l.Joined), sqldb.TimeColumn(&l.Seen), sqldb.TimeColumn(&l.Deleted), sqldb.TimeColumn(&l.MergedAt), &l.Parent,
 			&l.ExtraMinutes, &l.ExtraAttempts, &l.Bytes, &l.Revision, &l.Seat, &l.Group, &l.ErasedAttempts,
 			sqldb.TimeColumn(&l.ErasureRequested), sqldb.TimeColumn(&l.Left), &l.Readmitted, &l.Test, &l.NotSameAs,
+			&l.Admitted,
 		}
 	}, `SELECT id, workshop, name, key, email, lms, until, trial, merged, joined, seen, deleted, merged_at, parent,
 		extra_minutes, extra_attempts, bytes, revision, seat, group_name, erased_attempts, erasure_requested,
-		left_course, readmitted, test_user, not_same_as
+		left_course, readmitted, test_user, not_same_as, admitted
 		FROM learners WHERE `+where+" ORDER BY merged, merged_at", args...)
 	if err != nil {
 		return nil, err

@@ -126,6 +126,7 @@ func (s *Store) addMembership(tx *sql.Tx, hash string, l *workshop.Learner) erro
 			(SELECT workshop FROM learners WHERE id = ?2)`,
 		"INSERT INTO memberships (session, learner) SELECT hash, ?2 FROM sessions WHERE hash = ?1",
 		"UPDATE sessions SET learner = ?2 WHERE hash = ?1",
+		"INSERT INTO learner_devices (learner, device) SELECT ?2, device FROM sessions WHERE hash = ?1 ON CONFLICT DO NOTHING",
 	}, hash, l.EntryID())
 	if err != nil {
 		return err

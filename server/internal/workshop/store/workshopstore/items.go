@@ -17,8 +17,15 @@ const itemPlaces = `(SELECT place FROM tasks WHERE workshop = ?1 AND removed = 0
 
 var errNoItems = workshop.Invalid("choose at least one lesson or exercise")
 
-// InsertItems appends items. A removed exercise returns in the version that its runs were made for.
+// InsertItems appends items. A removed exercise returns in the version that its runs were made for. An exam is
+// always added as a draft, so no way of adding one can open it.
 func InsertItems(tx *sql.Tx, workshopID string, items []*workshop.Item) error {
+	if slices.ContainsFunc(items, func(it *workshop.Item) bool { return it.Kind == workshop.ExamItem }) {
+		if _, err := tx.Exec("UPDATE workshops SET exam_undated = 1 WHERE id = ?", workshopID); err != nil {
+			return err
+		}
+	}
+	items = slices.DeleteFunc(slices.Clone(items), func(it *workshop.Item) bool { return *it == *workshop.EmptyExam() })
 	var place int
 	if err := tx.QueryRow("SELECT coalesce(max(place) + 1, 0) FROM "+itemPlaces, workshopID).Scan(&place); err != nil {
 		return err
@@ -88,6 +95,9 @@ func (s *Store) AddItems(
 // RemoveUnit takes an item or the exam out of the workshop and the gradebook. Its work stays stored.
 func (s *Store) RemoveUnit(ctx context.Context, w *workshop.Workshop, unit, title string) error {
 	return s.ChangeWorkshop(ctx, w, func(tx *sql.Tx) (what string, err error) {
+		if unit == workshop.ExamUnit {
+			_, err = tx.Exec("UPDATE workshops SET exam_undated = 0 WHERE id = ?", w.ID)
+		}
 		for _, it := range w.Items {
 			if err == nil && it.Unit() == unit {
 				err = UpdateItem(tx, w.ID, it, "removed = 1")

@@ -9,8 +9,11 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-var errExamBegun = workshop.Invalid("a learner has started the exam, so its tasks and the Sealed setting can no longer " +
+// ErrExamBegun refuses a change that would give learners different exams.
+var ErrExamBegun = workshop.Invalid("a learner has started the exam, so its tasks and the Sealed setting can no longer " +
 	"change. To run a different exam, copy the workshop")
+
+var errNotDraft = workshop.Invalid("only a draft exam can change. First select “Return to draft” under Board → Exam")
 
 // ErrExamChanged refuses to add tasks from an outdated page.
 var ErrExamChanged = workshop.Invalid("tasks have just been added, so this request added none. Check the list")
@@ -30,13 +33,18 @@ func (s *Store) ExamBegun(ctx context.Context, workshopID string) (bool, error) 
 	return people > 0, err
 }
 
-// beforeRecomposing refuses a change to the exam's tasks once it has begun. It ends the previews in progress, whose
+// beforeRecomposing refuses a change to the exam's tasks unless it is a draft. It ends the previews in progress, whose
 // pages have the earlier tasks.
 func (s *Store) beforeRecomposing(tx *sql.Tx, workshopID string) error {
-	if err := sqldb.CheckCount(tx, 0, errExamBegun, ExamWork, workshopID); err != nil {
+	if err := sqldb.CheckCount(tx, 0, ErrExamBegun, ExamWork, workshopID); err != nil {
 		return err
 	}
-	_, err := tx.Exec("UPDATE exam_attempts SET stopped = ?2, finished = ?2, reason = ?3 WHERE "+records.Unended+
+	err := sqldb.CheckCount(tx, 0, errNotDraft, `SELECT count(*) FROM tasks JOIN workshops ON id = workshop
+		WHERE id = ? AND kind = 'exam' AND removed = 0 AND exam_undated = 0`, workshopID)
+	if err != nil {
+		return err
+	}
+	_, err = tx.Exec("UPDATE exam_attempts SET stopped = ?2, finished = ?2, reason = ?3 WHERE "+records.Unended+
 		" AND learner IN "+sqldb.WorkshopEntries, workshopID, s.db.Micros(), string(workshop.EndedByStaff))
 	return err
 }

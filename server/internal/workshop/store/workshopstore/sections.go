@@ -23,11 +23,6 @@ func (s *Store) SaveSection(ctx context.Context, w *workshop.Workshop, changed w
 	all := slices.DeleteFunc(slices.Clone(w.Sections), func(s *workshop.Section) bool { return s.ID == changed.ID })
 	all = slices.Insert(all, max(0, min(index, len(all))), &changed)
 	return s.ChangeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
-		if w.ExamAwaitsDates() && w.Item(workshop.ExamUnit).Section == changed.ID && !changed.Opens.IsZero() {
-			if _, err := tx.Exec("UPDATE workshops SET exam_undated = 0 WHERE id = ?", w.ID); err != nil {
-				return "", err
-			}
-		}
 		return "Saved section " + changed.Title + " " + DescribeDates(changed), WriteSections(tx, w.ID, all)
 	})
 }

@@ -28,9 +28,9 @@ func (s *Store) CreateWorkshop(ctx context.Context, w *workshop.Workshop) (*work
 func (s *Store) InsertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
 	_, err := tx.Exec(`INSERT INTO workshops
 		(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
-		archived, certificate_score, sealed, exam_undated) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?, ?, ?)`,
+		archived, certificate_score, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?, ?)`,
 		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.db.Micros(), w.Weight, w.ExamWeight, w.CertificateScore,
-		sqldb.Bit(w.Sealed), sqldb.Bit(w.ExamUndated))
+		sqldb.Bit(w.Sealed))
 	if err != nil {
 		return err
 	}

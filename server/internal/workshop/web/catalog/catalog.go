@@ -97,7 +97,7 @@ func Catalog(s *handler.Server, w *workshop.Workshop, form url.Values) []Topic {
 	other, exam := len(s.Lessons), len(s.Lessons)+1
 	topics[other].Title, topics[exam].Title = "Other exercises", "Exam"
 	add := func(index int, c Choice) {
-		if c.Checked = c.Checked || slices.Contains(form[c.Field], c.Value); w.Item(c.Unit).Kind == "" {
+		if c.Checked = c.Checked || slices.Contains(form[c.Field], c.Value); !w.Has(c.Unit) {
 			topics[index].Choices = append(topics[index].Choices, c)
 		}
 	}
@@ -127,8 +127,8 @@ func Catalog(s *handler.Server, w *workshop.Workshop, form url.Values) []Topic {
 	}
 	if examTasks > 0 {
 		add(exam, Choice{
-			Field: "exam", Value: "1", Title: "Timed exam", Detail: workshop.Count(examTasks, "task"),
-			Preview: "/class/preview/" + workshop.ExamUnit, Checked: form.Get("exam") != "", Unit: workshop.ExamUnit,
+			Field: "exam", Value: "1", Title: "Timed exam", Detail: "a draft, until you choose its tasks and open it",
+			Checked: form.Get("exam") != "", Unit: workshop.ExamUnit,
 		})
 	}
 	return slices.DeleteFunc(topics, func(t Topic) bool { return len(t.Choices) == 0 })

@@ -19,25 +19,19 @@ func CourseExam(s *handler.Server) (ids []string) {
 }
 
 // FitExam returns items as a workshop can take them. If it is sealed, the exam's tasks are those that it had earlier,
-// or else sealed copies.
-func FitExam(c *handler.Call, w *workshop.Workshop, items []*workshop.Item) (fitted []*workshop.Item, err error) {
+// or else none: the tasks of the course's exam are public.
+func FitExam(c *handler.Call, w *workshop.Workshop, items []*workshop.Item) ([]*workshop.Item, error) {
 	unsealed := func(it *workshop.Item) bool { return it.Kind == workshop.ExamItem && !it.Sealed() }
 	at := slices.IndexFunc(items, unsealed)
 	if !w.Sealed || at < 0 {
 		return items, nil
 	}
 	exam, err := c.Store.Workshops.SetAsideExam(c.Ctx(), w.ID)
-	if err == nil && len(exam) == 0 {
-		add := workshop.Composition{CourseExam: CourseExam(c.Server)}
-		for _, it := range items {
-			if unsealed(it) {
-				add.Sources = append(add.Sources, workshop.TaskSource{Edition: it.Edition})
-			}
-		}
-		exam, err = add.Items(&workshop.Workshop{}, nil, c.Lab)
-	}
 	for _, it := range exam {
 		it.Section = items[at].Section
+	}
+	if len(exam) == 0 {
+		exam = append(exam, workshop.EmptyExam())
 	}
 	return slices.Insert(slices.DeleteFunc(slices.Clone(items), unsealed), at, exam...), err
 }

@@ -24,13 +24,15 @@ type ItemProgress struct {
 	Minutes  int     `json:"minutes"`
 	Report   string  `json:"report,omitempty"` // its address, if the learner can open it
 	SetAside bool    `json:"setAside,omitempty"`
+	Late     bool    `json:"late,omitempty"` // lateness reduced the points
 
 	Queue *workshop.QueuePlace `json:"queue,omitempty"` // while a submitted run waits for its result
 
-	Heading string             `json:"-"` // on the first item of a section
-	Missing bool               `json:"-"` // from the server's course
-	Dates   scoring.Window     `json:"-"`
-	Result  *workshop.Standing `json:"-"` // it may not be released yet
+	Heading   string             `json:"-"` // on the first item of a section
+	ExamState workshop.ExamState `json:"-"` // on the first task of the exam
+	Missing   bool               `json:"-"` // from the server's course
+	Dates     scoring.Window     `json:"-"`
+	Result    *workshop.Standing `json:"-"` // it may not be released yet
 }
 
 // Progress lists a person's items. forLearner hides the results that are not released.
@@ -59,13 +61,13 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 		if forLearner && it.Sealed() {
 			it.Title, it.Minutes = w.TaskNumber(it.ID), 0
 		}
-		st, dates := results.Of(l.ID, it.Key()), w.Window(it.Section, l)
+		st, dates := results.Of(l.ID, it.Key()), w.WindowOf(*it.Item, l)
 		line := ItemProgress{
 			Key: it.Key(), Kind: it.Kind, Title: it.Label(), URL: it.path(l), Page: it.ownPage(l),
 			Open:   !c.Store.Now().Before(dates.Opens),
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, Result: st,
-			SetAside: st.SetAside, Missing: it.missing,
+			SetAside: st.SetAside, Late: st.Late, Missing: it.missing,
 		}
 		if forLearner && st.Waiting > 0 && !st.Withheld {
 			places, err := c.Store.Queue.Places(c.Ctx(), l)
@@ -74,8 +76,8 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 			}
 			line.Queue = places[it.ID]
 		}
-		if it.Kind == workshop.ExamItem && w.ExamAwaitsDates() && !l.Trial {
-			line.Open, line.Dates = false, scoring.Window{}
+		if it.Kind == workshop.ExamItem && (i == 0 || items[i-1].Kind != workshop.ExamItem) {
+			line.ExamState = w.ExamStateFor(c.Store.Now(), l)
 		}
 		if over && it.Kind == workshop.ExamItem {
 			line.Status = st.SummaryAfterExam(it.Points, slices.Contains(started, it.Key()))

@@ -28,6 +28,9 @@ func units(c *handler.Call) (units []catalog.ItemInfo, err error) {
 		}
 		units = append(units, it)
 	}
+	if w := c.Workshop; w.HasExam() && !w.HasExamTasks() {
+		units = append(units, catalog.ItemInfo{Item: workshop.EmptyExam(), Title: "no tasks yet", Minutes: catalog.ExamMinutes(c.Server, w)})
+	}
 	return units, err
 }
 

@@ -35,21 +35,28 @@ func (r *poolRow) Label() string {
 	return r.Title
 }
 
-// pools returns the parts of a sealed exam, in order.
+// pools returns the parts of the exam, in order. Each task of an exam that is not sealed is a public pool of one.
 func pools(c *handler.Call) (rows []*poolRow, err error) {
 	for _, it := range c.Workshop.ExamItems() {
 		e, err := c.Store.Records.Edition(c.Ctx(), c.Workshop.ID, it.ID)
 		if err != nil {
 			return nil, err
-		} else if e.Pool == nil {
-			continue
 		}
-		if e.Pool.Draw == 0 || len(rows) == 0 {
-			rows = append(rows, &poolRow{Pool: e.Pool, Title: strings.TrimSuffix(e.Title, ", task 1"), Points: e.Points})
+		pool := cmp.Or(e.Pool, &workshop.Pool{Draws: 1, Tasks: []workshop.PoolTask{{Title: e.Title}}})
+		if pool.Draw == 0 || len(rows) == 0 {
+			rows = append(rows, &poolRow{Pool: pool, Title: strings.TrimSuffix(e.Title, ", task 1"), Points: e.Points})
 		}
 		rows[len(rows)-1].items = append(rows[len(rows)-1].items, it)
 	}
 	return rows, nil
+}
+
+// totalOf returns what each learner gets.
+func totalOf(rows []*poolRow) (tasks, points int) {
+	for _, row := range rows {
+		tasks, points = tasks+len(row.items), points+len(row.items)*row.Points
+	}
+	return tasks, points
 }
 
 // taskCatalog lists the exercises of this server that a sealed exam can include.
@@ -88,10 +95,7 @@ func ShowExamTasks(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
-	tasks, points := 0, 0
-	for _, row := range rows {
-		tasks, points = tasks+len(row.items), points+len(row.items)*row.Points
-	}
+	tasks, points := totalOf(rows)
 	return c.RenderInWorkshop(http.StatusOK, "exam-tasks", handler.View{
 		"Pools": rows, "Tasks": tasks, "Points": points, "Minutes": catalog.ExamMinutes(c.Server, c.Workshop), "Begun": begun,
 		"Catalog": taskCatalog(c.Server),
@@ -178,7 +182,7 @@ func ChangeExamTasks(c *handler.Call) error {
 	}
 	w, remove := c.Workshop, c.FormValue("remove")
 	id := cmp.Or(remove, c.FormValue("up"), c.FormValue("down"))
-	i := slices.IndexFunc(rows, func(row *poolRow) bool { return row.ID == id })
+	i := slices.IndexFunc(rows, func(row *poolRow) bool { return id != "" && row.ID == id })
 	switch {
 	case remove == "all" && len(rows) > 0:
 		return removeExamTasks(c, "all tasks", "all tasks", w.ExamItems())

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -54,13 +53,18 @@ func ShowExam(c *handler.Call) error {
 			rows = append(rows, row)
 		}
 	}
-	tasks := slices.DeleteFunc(slices.Clone(w.Items), func(it *workshop.Item) bool { return it.Kind != workshop.ExamItem })
 	data := handler.View{
-		"Counts": counts, "Tasks": len(tasks), "Minutes": catalog.ExamMinutes(c.Server, w), "NewID": workshop.NewID(),
+		"Counts": counts, "Tasks": len(w.ExamItems()), "Minutes": catalog.ExamMinutes(c.Server, w), "NewID": workshop.NewID(),
 		"Dates": w.ExamWindow(&workshop.Learner{Group: c.QueryParam("group")}),
 	}
 	data["Rows"], data["Pager"] = handler.Paginate(rows, c.QueryParams())
 	if data["Duplicates"], err = c.Store.People.Duplicates(c.Ctx(), w.ID); err != nil {
+		return err
+	}
+	if data["Begun"], err = c.Store.Workshops.ExamBegun(c.Ctx(), w.ID); err != nil {
+		return err
+	}
+	if data["Admissions"], err = c.Store.People.Admissions(c.Ctx(), w.ID); err != nil {
 		return err
 	}
 	if data["Announcements"], err = c.Store.Live.Announcements(c.Ctx(), w.ID, time.Time{}); err != nil {
@@ -166,24 +170,6 @@ func ChangeAttempts(c *handler.Call) (err error) {
 	}
 	do := func(ctx context.Context) error { return c.Store.Exams.ChangeAttempts(ctx, c.Workshop, act) }
 	return staffchange.Save(c, staffchange.Change{Question: q, Scope: act.Includes, Do: do})
-}
-
-// ReleaseExam releases the results or, with the field "withhold", withholds them.
-func ReleaseExam(c *handler.Call) error {
-	release := c.FormValue("withhold") == ""
-	if !release || !c.WantsConfirmation() {
-		return c.Saved(c.Store.Exams.ReleaseExam(c.Ctx(), c.Workshop, release), "/exam")
-	}
-	all, err := c.Store.Exams.Candidates(c.Ctx(), c.Workshop)
-	if err != nil {
-		return err
-	}
-	text := "Learners see their scores and checks, and the solutions if those are allowed."
-	done := func(one *workshop.Candidate) bool { return one.Clock.State == "ended" }
-	if open := slices.DeleteFunc(all, done); len(open) > 0 {
-		text += " The exam is not over for " + workshop.Count(len(open), "person") + "."
-	}
-	return c.Confirm(handler.Question{Title: "Release the exam results?", Yes: "Release results", Cancel: "/exam", Text: text})
 }
 
 func Announce(c *handler.Call) error {

@@ -64,10 +64,16 @@ func ShowBoard(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
-	return c.RenderInWorkshop(http.StatusOK, "board", handler.View{
+	data := handler.View{
 		"Hands": hands, "Stalled": len(stalled), "Head": boardHeadOf(c.Workshop, items),
 		"Board": b, "Rows": template.HTML(rows.String()), "Pager": pages, "Stuck": b.Stuck[:min(len(b.Stuck), maxStuckShown)],
-	})
+	}
+	if c.Workshop.ExamState(c.Store.Now()).Opened() {
+		if data["Admissions"], err = c.Store.People.Admissions(c.Ctx(), b.ID); err != nil {
+			return err
+		}
+	}
+	return c.RenderInWorkshop(http.StatusOK, "board", data)
 }
 
 // maxWideColumns is how many columns a board can have before its lessons make room for its exercises.

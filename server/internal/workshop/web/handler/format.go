@@ -24,11 +24,12 @@ func (s *Server) templateFuncs() template.FuncMap {
 		"figure": workshop.FormatPoints, "count": workshop.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
 		"capital": capital, "provider": s.ProviderName, "site": s.SiteName, "clock": formatClock, "moment": momentLink,
-		"plain":    strings.NewReplacer("`", "").Replace,
-		"sentence": func(text string) string { return strings.TrimSuffix(text, ".") + "." },
-		"inc":      func(n int) int { return n + 1 },
-		"decision": func(d scoring.Decision) string { return workshop.DecisionTexts[d] },
-		"spaced":   func(code string) string { return code[:len(code)/2] + " " + code[len(code)/2:] },
+		"examState": func(w *workshop.Workshop) workshop.ExamState { return w.ExamState(s.Store.Now()) },
+		"plain":     strings.NewReplacer("`", "").Replace,
+		"sentence":  func(text string) string { return strings.TrimSuffix(text, ".") + "." },
+		"inc":       func(n int) int { return n + 1 },
+		"decision":  func(d scoring.Decision) string { return workshop.DecisionTexts[d] },
+		"spaced":    func(code string) string { return code[:len(code)/2] + " " + code[len(code)/2:] },
 	}
 }
 

@@ -18,13 +18,36 @@ func (c *Call) MissingLabs(workshopID string) ([]string, error) {
 	return slices.DeleteFunc(unstored, builtIn), err
 }
 
-// LearnerWorkshop returns the learner's workshop, without its number of people.
-func (c *Call) LearnerWorkshop() (*workshop.Workshop, error) {
-	w, err := c.Store.Workshops.WorkshopOf(c.Ctx(), c.Who.Learner)
-	if err == nil && w.Sealed && c.Who.Learner.Trial { // staff preview their tasks to see how they are graded
+// LearnerWorkshop returns the workshop as the request's learner may see it, without its number of people.
+func (c *Call) LearnerWorkshop() (*workshop.Workshop, error) { return c.WorkshopSeenBy(c.Who.Learner) }
+
+// WorkshopSeenBy returns a learner's workshop as they may see it in this browser. Every page and API of a learner
+// starts from it, so none has to know who may see the exam.
+func (c *Call) WorkshopSeenBy(l *workshop.Learner) (*workshop.Workshop, error) {
+	w, err := c.Store.Workshops.WorkshopOf(c.Ctx(), l)
+	if err != nil || !w.HasExamTasks() {
+		return w, err
+	}
+	visible, err := c.seesExam(w, l)
+	if !visible {
+		w.HideExam()
+	} else if w.Sealed && l.IsPreview() { // staff preview their tasks to see how they are graded
 		w.WithholdExam = false
 	}
 	return w, err
+}
+
+func (c *Call) seesExam(w *workshop.Workshop, l *workshop.Learner) (bool, error) {
+	switch {
+	case l.IsPreview() && (w.Sealed || w.ExamDraft):
+		// A designer can use Student View too, and a preview's session outlasts a place on the staff.
+		_, err := c.Store.Workshops.Workshop(c.Ctx(), c.Who.Instructor, w.ID)
+		return err == nil, workshop.IgnoreNone(err)
+	case w.ExamDraft: // it was removed and added again, so some people can have attempts and grades
+		attempts, err := c.Store.Records.ExamAttempts(c.Ctx(), l)
+		return len(attempts) > 0, err
+	}
+	return true, nil
 }
 
 // LearnerResults returns the learner's workshop, and their results as they may see them.

@@ -22,7 +22,7 @@ var tabGroups = []struct {
 	{"Board", []tab{
 		{Name: "Progress", templates: "board"},
 		{Name: "Questions", Path: "/questions", templates: "questions"},
-		{Name: "Exam", Path: "/exam", templates: "exam exam-dates"},
+		{Name: "Exam", Path: "/exam", templates: "exam exam-open"},
 		{Name: "Live", Path: "/live", templates: "live"},
 		{Name: "Join", Path: "/wall", templates: "wall"},
 	}},

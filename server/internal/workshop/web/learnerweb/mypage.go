@@ -24,7 +24,7 @@ func ShowMyWorkshop(c *handler.Call) error {
 		return err
 	}
 	total, most, results := 0.0, 0, map[string]*workshop.Standing{}
-	withheld := w.HasExam() && w.ExamWithheld()
+	withheld := w.HasExamTasks() && w.ExamWithheld()
 	for _, it := range items {
 		if results[it.Key] = it.Result; !withheld || it.Kind != workshop.ExamItem {
 			total, most = total+it.Points, most+it.Most

@@ -202,7 +202,7 @@ func launchLearner(c *handler.Call, course *ltistore.Course, launch *lti.Launch,
 	} else if err := adoptLinks(c, course, launch.Item()); err != nil {
 		return err
 	}
-	w, err := c.Store.Workshops.WorkshopOf(c.Ctx(), l)
+	w, err := c.WorkshopSeenBy(l)
 	if err != nil {
 		return err
 	}
@@ -211,7 +211,10 @@ func launchLearner(c *handler.Call, course *ltistore.Course, launch *lti.Launch,
 		return err
 	}
 	// People sign out of the LMS and not of this server, so on a shared computer the last user may have been staff.
-	c.Session = c.Session.WithoutStaff()
+	// Student View keeps that session, which is how it shows that it may see the exam.
+	if !l.Test {
+		c.Session = c.Session.WithoutStaff()
+	}
 	return signinweb.Enter(c, workshop.Person{Learner: l}, path)
 }
 
@@ -224,6 +227,10 @@ func launchPath(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, laun
 	switch {
 	case err != nil || opensWholeWorkshop(launch):
 		return list, err
+	case i < 0 && w.Has(launch.Item()) && l.Test:
+		return list + "&launched=staff", nil
+	case i < 0 && w.Has(launch.Item()):
+		return list + "&launched=early", nil
 	case i < 0:
 		return list + "&launched=missing", nil
 	case !items[i].Open:

@@ -34,8 +34,7 @@ func choices(s *handler.Server) (all []catalog.Choice) {
 func itemsToLink(c *handler.Call, w *workshop.Workshop, units []string) (items []*workshop.Item, titles string, err error) {
 	var names []string
 	for _, one := range choices(c.Server) {
-		has := func(it *workshop.Item) bool { return it.Unit() == one.Unit }
-		if !slices.Contains(units, one.Unit) || slices.ContainsFunc(w.Items, has) {
+		if !slices.Contains(units, one.Unit) || w.Has(one.Unit) {
 			continue
 		}
 		more, err := catalog.CurrentItems(c.Server, one.Unit, "")
@@ -66,7 +65,7 @@ func linkedUnits(c *handler.Call, s *staffLaunch) (units []string) {
 // alone, because a new item would lower its totals in the middle of a term.
 func adoptLinks(c *handler.Call, course *ltistore.Course, unit string) error {
 	w, err := c.Store.Records.WorkshopByID(c.Ctx(), course.Workshop)
-	if err != nil || course.TermBegan.IsZero() || !w.Archived.IsZero() || unit == "" || w.Item(unit).Kind != "" {
+	if err != nil || course.TermBegan.IsZero() || !w.Archived.IsZero() || unit == "" || w.Has(unit) {
 		return err
 	}
 	items, titles, err := itemsToLink(c, w, []string{unit})
@@ -74,7 +73,7 @@ func adoptLinks(c *handler.Call, course *ltistore.Course, unit string) error {
 		return err
 	}
 	what := "Added " + titles + ", because " + course.Title + " links to it"
-	err = c.Store.LTI.AddLinkedItems(c.Ctx(), w, ltistore.LinkedItems{Items: items, What: what, Undated: true})
+	err = c.Store.LTI.AddLinkedItems(c.Ctx(), w, ltistore.LinkedItems{Items: items, What: what})
 	if workshop.IsInvalid(err) { // the workshop is full, and the launch says that it lacks the item
 		return nil
 	}

@@ -8,7 +8,6 @@ import (
 	"quorumlab/server/internal/workshop"
 	"quorumlab/server/internal/workshop/store/ltistore"
 	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/examweb"
 	"quorumlab/server/internal/workshop/web/handler"
 )
 
@@ -25,7 +24,10 @@ func pickerCatalog(c *handler.Call, launch *lti.Launch) []catalog.Topic {
 			if !workshop.IsLesson(one.Unit) {
 				one.Preview = "" // it needs a session
 			}
-			if c.Workshop.Item(one.Unit).Kind != "" {
+			if one.Unit == workshop.ExamUnit && c.Workshop.HasExam() {
+				one.Detail = string(c.Workshop.ExamState(c.Store.Now()))
+			}
+			if c.Workshop.Has(one.Unit) {
 				one.Detail += ", in the workshop"
 			}
 		}
@@ -71,18 +73,7 @@ func PickItems(c *handler.Call) error {
 	if err != nil {
 		return renderPicker(c, http.StatusUnprocessableEntity, s, err)
 	}
-	asks, err := asksForExamDates(c, s)
-	switch {
-	case err != nil:
-		return err
-	case asks && c.FormValue("dates") == "":
-		return renderExamDates(c, http.StatusOK, s, nil)
-	}
-	saves := asks && c.FormValue("later") == ""
-	if _, err := examweb.ReadExamDates(c); saves && err != nil {
-		return renderExamDates(c, http.StatusUnprocessableEntity, s, err)
-	}
-	if err := addChosenItems(c, s, links, saves); workshop.IsInvalid(err) {
+	if err := addChosenItems(c, s, links); workshop.IsInvalid(err) {
 		return renderPicker(c, http.StatusUnprocessableEntity, s, err)
 	} else if err != nil {
 		return err
@@ -117,25 +108,8 @@ func chosenLinks(c *handler.Call, s *staffLaunch) (links []lti.Link, err error) 
 	return links, nil
 }
 
-// asksForExamDates reports whether an instructor is linking to an exam that waits for its dates, or that has no
-// opening date and has not begun.
-func asksForExamDates(c *handler.Call, s *staffLaunch) (bool, error) {
-	if !c.WantsConfirmation() || s.designs() || !slices.Contains(c.Request().PostForm["item"], workshop.ExamUnit) {
-		return false, nil
-	}
-	begun, err := c.Store.Workshops.ExamBegun(c.Ctx(), c.Workshop.ID)
-	return c.Workshop.ExamAwaitsDates() || !begun && c.Workshop.ExamDates().Opens.IsZero(), err
-}
-
-func renderExamDates(c *handler.Call, status int, s *staffLaunch, problem error) error {
-	return c.RenderPage(status, "lti-dates", "Exam dates", handler.View{
-		"Ticket": s.ticket, "Items": c.Request().PostForm["item"], "Dates": c.Workshop.ExamDates(), "Problem": problem,
-		"CanWait": !c.Workshop.HasExam() || c.Workshop.ExamAwaitsDates(),
-	})
-}
-
-// addChosenItems also gives the links their points. With dated, the form has the exam's dates.
-func addChosenItems(c *handler.Call, s *staffLaunch, links []lti.Link, dated bool) error {
+// addChosenItems also gives the links their points.
+func addChosenItems(c *handler.Call, s *staffLaunch, links []lti.Link) error {
 	items, titles, err := itemsToLink(c, c.Workshop, c.Request().PostForm["item"])
 	if err != nil {
 		return err
@@ -143,12 +117,13 @@ func addChosenItems(c *handler.Call, s *staffLaunch, links []lti.Link, dated boo
 	var book *workshop.Gradebook
 	if c.Workshop.ID == "" {
 		book = draftGradebook(c.Workshop, items)
-	} else if book, err = storeChosenItems(c, s, items, titles, dated); err != nil {
+	} else if book, err = storeChosenItems(c, s, items, titles); err != nil {
 		return err
 	}
 	for i, link := range links {
-		if links[i].Points = book.MaximumOf(link.Item); link.Item == workshop.WholeWorkshop {
-			links[i].Points = 100 // the total changes with the content, and an LMS scales each score
+		links[i].Points = book.MaximumOf(link.Item)
+		if link.Item == workshop.WholeWorkshop || link.Item == workshop.ExamUnit && links[i].Points == 0 {
+			links[i].Points = 100 // the maximum changes with the content, and an LMS scales each score
 		}
 	}
 	return nil
@@ -164,8 +139,8 @@ func draftGradebook(w *workshop.Workshop, items []*workshop.Item) *workshop.Grad
 	return book
 }
 
-func storeChosenItems(c *handler.Call, s *staffLaunch, items []*workshop.Item, titles string, dated bool) (*workshop.Gradebook, error) {
-	add := ltistore.LinkedItems{Items: items, What: "Added " + titles, Restore: true, Undated: c.WantsConfirmation() || s.designs()}
+func storeChosenItems(c *handler.Call, s *staffLaunch, items []*workshop.Item, titles string) (*workshop.Gradebook, error) {
+	add := ltistore.LinkedItems{Items: items, What: "Added " + titles, Restore: true}
 	if s.designs() {
 		add.What += ", which a designer or administrator chose in " + s.course.Title
 	}
@@ -175,15 +150,6 @@ func storeChosenItems(c *handler.Call, s *staffLaunch, items []*workshop.Item, t
 	}
 	if err != nil {
 		return nil, err
-	}
-	if dated {
-		section, err := examweb.ReadExamDates(c)
-		if err == nil {
-			err = c.Store.LTI.SetExamDates(c.Ctx(), c.Workshop, section)
-		}
-		if err != nil {
-			return nil, err
-		}
 	}
 	return c.Store.Grades.EmptyGradebook(c.Ctx(), c.Workshop)
 }

@@ -119,11 +119,11 @@ func firstStaffPage(c *handler.Call, s *staffLaunch) (string, error) {
 	w := c.Workshop
 	pairs, err := c.Store.People.Duplicates(c.Ctx(), w.ID)
 	switch {
-	case !opensWholeWorkshop(s.Launch) && w.Item(s.Launch.Item()).Kind == "":
+	case !opensWholeWorkshop(s.Launch) && !w.Has(s.Launch.Item()):
 		return "/items?launched=missing", err
 	case w.Role < workshop.RoleInstructor:
-	case w.ExamAwaitsDates() && (c.Path() == "/lti/connect" || s.Launch.Item() == workshop.ExamUnit):
-		return "/exam/dates", err
+	case w.ExamDraft && (c.Path() == "/lti/connect" || s.Launch.Item() == workshop.ExamUnit):
+		return "/exam", err
 	case len(pairs) > 0:
 		return "/people", err
 	}
@@ -254,7 +254,6 @@ func chosenWorkshop(c *handler.Call, s *staffLaunch) (w *workshop.Workshop, err 
 	id, copied := strings.CutPrefix(c.FormValue("workshop"), "copy:")
 	if id == "new" {
 		w = &workshop.Workshop{Rules: settingsweb.DefaultRules(c.Server), Lab: c.Lab}
-		w.Sealed = c.FormValue("sealed") == "1"
 	} else if w, err = managedWorkshop(c, s.account, id); err != nil || !copied {
 		return w, err
 	} else if w, err = settingsweb.DraftCopy(c, w); err != nil {
@@ -265,6 +264,5 @@ func chosenWorkshop(c *handler.Call, s *staffLaunch) (w *workshop.Workshop, err 
 	units := append(linkedUnits(c, s), s.Launch.Item())
 	items, _, err := itemsToLink(c, w, units)
 	w.Items = append(w.Items, items...)
-	w.ExamUndated = w.HasExam() && c.WantsConfirmation()
 	return w, err
 }

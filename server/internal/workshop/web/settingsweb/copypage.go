@@ -29,7 +29,6 @@ func DraftCopy(c *handler.Call, source *workshop.Workshop) (*workshop.Workshop, 
 	w := &workshop.Workshop{
 		Rules: source.Rules, Instructor: c.Who.Instructor, Lab: c.Lab, Plan: source.Plan,
 		Weight: source.Weight, ExamWeight: source.ExamWeight, CertificateScore: source.CertificateScore,
-		ExamUndated: source.ExamAwaitsDates(),
 	}
 	w.Title = c.FormValue("title")
 	dates, sectionIDs := []*time.Time{&w.Opens, &w.Due, &w.Closes}, map[string]string{}
@@ -55,6 +54,9 @@ func DraftCopy(c *handler.Call, source *workshop.Workshop) (*workshop.Workshop, 
 			return nil, err
 		}
 		w.Items = append(w.Items, &it)
+	}
+	if source.HasExam() && !source.HasExamTasks() {
+		w.Items = append(w.Items, workshop.EmptyExam())
 	}
 	return w, nil
 }

@@ -31,7 +31,7 @@ func renderNewWorkshop(c *handler.Call, status int, rules workshop.Rules, form u
 
 func CreateWorkshop(c *handler.Call) error {
 	form := c.Request().Form
-	rules, err := readRules(form, workshop.Rules{PartialCredit: true, ExamMinutes: c.ExamMinutes})
+	rules, err := readRules(form, DefaultRules(c.Server))
 	w := &workshop.Workshop{Rules: rules, Instructor: c.Who.Instructor, Lab: c.Lab, Plan: form.Get("plan")}
 	if err == nil {
 		err = fillDraft(c.Server, w, form)

@@ -84,6 +84,9 @@ func SignInByLink(c *handler.Call) error {
 	} else if err != nil {
 		return err
 	}
+	if err := c.Store.People.AdmitByLink(c.Ctx(), l, c.Param("word")); err != nil {
+		return err
+	}
 	w, err := c.Store.Workshops.WorkshopOf(c.Ctx(), l)
 	if err != nil {
 		return err

@@ -2,6 +2,7 @@ package workweb
 
 import (
 	"cmp"
+	"errors"
 	"time"
 
 	"quorumlab/server/internal/workshop"
@@ -25,11 +26,12 @@ func examStatus(c *handler.Call, w *workshop.Workshop, l *workshop.Learner) (map
 			status[field] = date.Sub(now).Milliseconds()
 		}
 	}
-	if w.ExamAttempts > 0 && !l.Trial {
+	if w.ExamAttempts > 0 && !l.IsPreview() {
 		status["attemptsLeft"] = max(0, w.AttemptLimit(l)-len(attempts))
 	}
 	if blocked := w.ExamBlocked(now, l, attempts); blocked != nil {
 		status["blocked"] = handler.Sentence(blocked)
+		status["waiting"] = errors.Is(blocked, workshop.ErrNotAdmitted)
 	}
 	a := w.CurrentAttempt(now, l, attempts)
 	if a.ID == "" {
@@ -70,7 +72,7 @@ func StartOrFinishExam(c *handler.Call) error {
 		if err = c.Store.Exams.FinishExam(c.Ctx(), c.Who.Learner, request.Finish, request.Reopenings); err == nil {
 			issueReceipt(c, workshop.Receipt{Kind: workshop.ReceiptExamEnd, ID: request.Finish, Count: *cmp.Or(request.Reopenings, new(0))})
 		}
-	case !w.HasExam():
+	case !w.HasExamTasks():
 		err = handler.ErrNotAssigned
 	default:
 		err = c.Store.Exams.StartExam(c.Ctx(), c.Who.Learner, catalog.ExamMinutes(c.Server, w))

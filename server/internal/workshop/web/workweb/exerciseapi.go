@@ -53,6 +53,9 @@ func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
 	if err != nil {
 		return nil, err
 	}
+	if e.Exam && w.ExamDraft && !w.HasExamTasks() {
+		return nil, handler.ErrNotAssigned
+	}
 	attempts, err := attemptsFor(c, e)
 	if err != nil {
 		return nil, err

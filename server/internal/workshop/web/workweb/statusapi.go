@@ -32,7 +32,7 @@ func GetStatus(c *handler.Call) error {
 		"workshop": w.Title, "name": l.Name, "exercises": states, "items": items, "hints": w.Hints,
 		"solutions": w.Solutions, "hintCost": w.HintCost, "solutionCost": w.SolutionCost, "partialCredit": w.PartialCredit,
 	}
-	if w.HasExam() {
+	if w.HasExamTasks() {
 		if status["exam"], err = examStatus(c, w, l); err != nil {
 			return err
 		}

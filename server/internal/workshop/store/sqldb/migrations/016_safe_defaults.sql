@@ -1,0 +1,20 @@
+-- +goose Up
+-- exam_undated now marks a draft exam, which can have no tasks. The column keeps its name, because servers of the
+-- previous release read it during a rolling update.
+UPDATE workshops SET exam_undated = 0
+    WHERE NOT EXISTS (SELECT 1 FROM tasks WHERE workshop = workshops.id AND kind = 'exam' AND removed = 0);
+ALTER TABLE workshops ADD COLUMN exam_closed BIGINT NOT NULL DEFAULT 0;
+
+ALTER TABLE learners ADD COLUMN admitted BIGINT NOT NULL DEFAULT 0; -- see type Learner
+ALTER TABLE learners ADD COLUMN invited BIGINT NOT NULL DEFAULT 0;  -- staff issued the link in hash
+UPDATE learners SET invited = 1 WHERE seen = 0;
+-- An exam that was open stays open to the people who had joined.
+UPDATE learners SET admitted = 1 WHERE id IN (SELECT learner FROM learner_identities) OR seen > 0 AND workshop IN
+    (SELECT workshop FROM tasks JOIN workshops ON id = workshop WHERE kind = 'exam' AND removed = 0 AND exam_undated = 0);
+
+-- The browsers in which an entry has signed in. Unlike memberships, they outlast signing out.
+CREATE TABLE learner_devices (
+    learner TEXT NOT NULL REFERENCES learners (id) ON DELETE CASCADE,
+    device  TEXT NOT NULL,
+    PRIMARY KEY (learner, device)
+);
