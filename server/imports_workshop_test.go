@@ -25,7 +25,7 @@ const (
 
 var (
 	sqlPackages = []string{
-		"database/sql", "modernc.org/sqlite", "github.com/jackc", "github.com/pressly/goose", "github.com/riverqueue",
+		"database/sql", "modernc.org/sqlite", "github.com/jackc", "github.com/riverqueue",
 		"quorumlab/server/internal/postgres", "quorumlab/server/internal/jobs",
 	}
 	httpPackages = []string{"net/http", "github.com/labstack/echo", "html/template", "text/template"}

@@ -57,10 +57,9 @@ var (
 	textType   = regexp.MustCompile(`\bTEXT\b`)
 )
 
-// Migration converts the Up part of a goose migration. It drops the lines from "-- sqlite only" to "-- end",
+// Migration converts a migration. It drops the lines from "-- sqlite only" to "-- end",
 // enables the lines that start with "-- postgres:", and makes text sort by bytes as in SQLite.
-func Migration(file string) string {
-	up, _, _ := strings.Cut(file, "-- +goose Down")
+func Migration(up string) string {
 	up = strings.ReplaceAll(sqliteOnly.ReplaceAllString(up, ""), "\n-- postgres:", "\n")
 	return textType.ReplaceAllString(up, `TEXT COLLATE "C"`)
 }

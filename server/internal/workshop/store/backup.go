@@ -47,8 +47,8 @@ func Restore(ctx context.Context, folder, backup string) (before string, err err
 		return "", err
 	}
 	defer release()
-	staging, err := os.MkdirTemp(folder, "restore-")
-	if err != nil {
+	staging := filepath.Join(folder, sqldb.RestoreStaging)
+	if err := os.Mkdir(staging, 0o700); err != nil {
 		return "", err
 	}
 	defer os.RemoveAll(staging)
@@ -91,7 +91,7 @@ func stage(ctx context.Context, backup, staged string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
-	if _, _, err := sqldb.Migrator(db, version); err != nil {
+	if err := sqldb.CheckSchema(version); err != nil {
 		return err
 	}
 	var result string

@@ -3,6 +3,8 @@ package store_test
 import (
 	"context"
 	"errors"
+	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -90,4 +92,117 @@ func TestAnInterruptedMigrationSaysWhatToDo(t *testing.T) {
 	}
 	_, err := OpenStore(t, dir).Records.WorkshopByID(t.Context(), ReleasedWorkshop)
 	NoError(t, err)
+}
+
+func TestMigrationsAreNumberedWithoutGaps(t *testing.T) {
+	files, err := sqldb.Migrations.ReadDir("migrations")
+	NoError(t, err)
+	for i, file := range files {
+		if want := fmt.Sprintf("%03d_", i+1); !strings.HasPrefix(file.Name(), want) {
+			t.Errorf("%s must start with %s", file.Name(), want)
+		}
+	}
+}
+
+func schemaOf(t *testing.T, path string) int64 {
+	t.Helper()
+	db, version, err := sqldb.OpenExisting(t.Context(), path)
+	NoError(t, err)
+	NoError(t, db.Close())
+	return version
+}
+
+// expectFiles compares the files of a data directory, apart from the database and its lock.
+func expectFiles(t *testing.T, dir string, want ...string) {
+	t.Helper()
+	entries, err := os.ReadDir(dir)
+	NoError(t, err)
+	var got []string
+	for _, entry := range entries {
+		if name := entry.Name(); name != sqldb.SqliteName && name != sqldb.LockFile {
+			got = append(got, filepath.Join(dir, name))
+		}
+	}
+	if fmt.Sprint(got) != fmt.Sprint(want) {
+		t.Errorf("the directory has %q, want %q", got, want)
+	}
+}
+
+// upgrade opens a data directory as a command does, and returns the backup that it reports.
+func upgrade(t *testing.T, dir string) string {
+	t.Helper()
+	s, err := store.OpenShared(t.Context(), dir)
+	NoError(t, err)
+	NoError(t, s.Close())
+	return s.MigrationBackup()
+}
+
+func TestAFailedUpgradeChangesNothing(t *testing.T) {
+	SQLiteOnly(t)
+	dir := ReleasedData(t)
+	path := filepath.Join(dir, sqldb.SqliteName)
+	execute := func(statement string) {
+		NoError(t, os.WriteFile(path, []byte(sqliteFile(t, ReadFile(t, path), statement)), 0o600))
+	}
+	execute("CREATE TABLE regrades (obstacle)") // of migration 15
+	before := DumpFile(t, path)
+	for range 2 {
+		_, err := store.Open(t.Context(), dir)
+		ExpectText(t, fmt.Sprint(err), "regrades already exists")
+	}
+	if DumpFile(t, path) != before {
+		t.Errorf("the database was changed, and has schema %d", schemaOf(t, path))
+	}
+	expectFiles(t, dir)
+	execute("DROP TABLE regrades")
+	backup := upgrade(t, dir)
+	expectFiles(t, dir, backup)
+	if got := schemaOf(t, backup); got != 1 {
+		t.Errorf("the backup has schema %d, want 1", got)
+	}
+}
+
+func TestAKilledUpgradeLeavesOneBackup(t *testing.T) {
+	SQLiteOnly(t)
+	const staged = "class.sqlite.before-migration"
+	for moment, leftovers := range map[string][]string{
+		"during the backup": {staged + ".partial-a1", staged + ".partial-a1-journal", "class.sqlite.schema-1.20261221-091500.partial-b2"},
+		"before the commit": {staged, "restore-staging/class.sqlite", "move-staging/class.sqlite"},
+		"after the commit":  {staged},
+	} {
+		t.Run(moment, func(t *testing.T) {
+			dir := ReleasedData(t)
+			if moment == "after the commit" {
+				NoError(t, os.Remove(upgrade(t, dir)))
+			}
+			for _, name := range leftovers {
+				path := filepath.Join(dir, name)
+				NoError(t, os.MkdirAll(filepath.Dir(path), 0o700))
+				NoError(t, os.WriteFile(path, []byte(ReadFile(t, ReleasedDir, sqldb.SqliteName)), 0o600))
+			}
+			backup := upgrade(t, dir)
+			expectFiles(t, dir, backup)
+			if got := schemaOf(t, backup); got != 1 {
+				t.Errorf("the backup has schema %d, want 1", got)
+			}
+		})
+	}
+}
+
+// An earlier release committed each migration separately, so it could stop at any schema.
+func TestEverySchemaIsUpgraded(t *testing.T) {
+	SQLiteOnly(t)
+	files, err := sqldb.Migrations.ReadDir("migrations")
+	NoError(t, err)
+	content := ReadFile(t, ReleasedDir, sqldb.SqliteName)
+	for version := int64(2); version < sqldb.NewestSchema; version++ {
+		up, _, _ := strings.Cut(ReadFile(t, "sqldb/migrations", files[version-1].Name()), "-- +goose Down")
+		content = sqliteFile(t, content, fmt.Sprintf("BEGIN; %s\nINSERT INTO goose_db_version (version_id, is_applied) VALUES (%d, 1); COMMIT", up, version))
+		dir := t.TempDir()
+		path := filepath.Join(dir, sqldb.SqliteName)
+		NoError(t, os.WriteFile(path, []byte(content), 0o600))
+		if backup := upgrade(t, dir); schemaOf(t, backup) != version || schemaOf(t, path) != sqldb.NewestSchema {
+			t.Errorf("schema %d became %d, with the backup %s", version, schemaOf(t, path), backup)
+		}
+	}
 }

@@ -16,9 +16,6 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// moveStaging is the subdirectory in which a move migrates a copy of an earlier release's database.
-const moveStaging = "move-staging"
-
 var errTargetHasData = errors.New("the target already has data. Move to an empty database or directory")
 
 // MoveToPostgres copies a data directory's database to PostgreSQL, and calls progress after verifying each table.
@@ -49,11 +46,11 @@ func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCop
 	if err := target.db.Prepare(ctx); err != nil {
 		return err
 	}
-	staging := filepath.Join(dir, moveStaging)
+	staging := filepath.Join(dir, sqldb.MoveStaging)
 	defer os.RemoveAll(staging)
 	if sqldb.NeedsMigration(ctx, path) {
 		dir = staging
-		if err := cmp.Or(os.RemoveAll(dir), os.Mkdir(dir, 0o700), sqldb.WriteBackup(ctx, db, filepath.Join(dir, sqldb.SqliteName))); err != nil {
+		if err := cmp.Or(os.Mkdir(dir, 0o700), sqldb.WriteBackup(ctx, db, filepath.Join(dir, sqldb.SqliteName))); err != nil {
 			return err
 		}
 	}
@@ -102,10 +99,6 @@ func BackupPostgres(ctx context.Context, url, path string) error {
 
 // openPostgresSource does not migrate. It requires this release's schema, because a copy would omit unknown columns.
 func openPostgresSource(ctx context.Context, url string) (_ *Store, err error) {
-	steps, err := sqldb.PostgresMigrations()
-	if err != nil {
-		return nil, err
-	}
 	s, err := Connect(url, slog.New(slog.DiscardHandler))
 	if err != nil {
 		return nil, err
@@ -114,15 +107,15 @@ func openPostgresSource(ctx context.Context, url string) (_ *Store, err error) {
 	if err = s.db.PG.Check(ctx); err == nil {
 		version, err = sqldb.PostgresVersion(ctx, s.db.PG)
 	}
-	switch newest := steps[len(steps)-1].Version; {
+	switch {
 	case err != nil:
-	case version == newest:
+	case version == sqldb.NewestSchema:
 		return s, nil
 	case version == 0:
 		err = fmt.Errorf("%w: it is empty", sqldb.ErrForeign)
 	default:
 		err = fmt.Errorf("the database has schema %d and this release has %d: use the release that last migrated it",
-			version, newest)
+			version, sqldb.NewestSchema)
 	}
 	return nil, errors.Join(err, s.db.Close())
 }

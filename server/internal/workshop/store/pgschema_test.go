@@ -62,3 +62,19 @@ func TestMigrationsAllowRollingUpdates(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailedUpgradeOfPostgresChangesNothing(t *testing.T) {
+	ctx, url := t.Context(), EmptyDatabase(t)
+	admin, err := store.Connect(url, Discard)
+	NoError(t, err)
+	defer admin.Close()
+	_, err = dbOf(admin).Exec(ctx, "CREATE VIEW regrades AS SELECT 1") // in the way of migration 15
+	NoError(t, err)
+	ExpectText(t, fmt.Sprint(admin.Prepare(ctx)), "already exists")
+	if version, err := sqldb.PostgresVersion(ctx, dbOf(admin).PG); version != 0 || err != nil {
+		t.Errorf("the database has schema %d: %v", version, err)
+	}
+	_, err = dbOf(admin).Exec(ctx, "DROP VIEW regrades")
+	NoError(t, err)
+	NoError(t, admin.Prepare(ctx))
+}

@@ -5,17 +5,33 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
-	"io/fs"
+	"os"
 
-	"github.com/pressly/goose/v3"
 	"modernc.org/sqlite"
 	"modernc.org/sqlite/lib"
+
+	"quorumlab/server/internal/datadir"
 )
 
 var ErrForeign = errors.New("not a Quorum Lab database")
 
+var sqliteDialect = dialect{
+	versionTable: "goose_db_version",
+	versionColumns: `id INTEGER PRIMARY KEY AUTOINCREMENT, version_id INTEGER NOT NULL, is_applied INTEGER NOT NULL,
+		tstamp TIMESTAMP DEFAULT (datetime('now'))`,
+	convert: func(file string) string { return file },
+}
+
+// stagedBackupSuffix marks the backup of a migration that may not have committed. It has one fixed name, so that
+// interrupted attempts cannot pile up.
+const stagedBackupSuffix = ".before-migration"
+
+type rowQuerier interface {
+	QueryRowContext(ctx context.Context, query string, args ...any) *sql.Row
+}
+
 // schemaVersion returns the last applied migration, or 0 for an empty database. It changes nothing.
-func schemaVersion(ctx context.Context, db *sql.DB) (version int64, err error) {
+func schemaVersion(ctx context.Context, db rowQuerier) (version int64, err error) {
 	var tables, ours int
 	err = db.QueryRowContext(ctx, `SELECT
 		count(*) FILTER (WHERE name NOT IN ('goose_db_version', 'sqlite_sequence')),
@@ -31,47 +47,72 @@ func schemaVersion(ctx context.Context, db *sql.DB) (version int64, err error) {
 	return version, err
 }
 
-// Migrator returns the migrations for db. It fails if a later release wrote the given version.
-func Migrator(db *sql.DB, version int64) (provider *goose.Provider, pending bool, err error) {
-	files, err := fs.Sub(Migrations, "migrations")
-	if err != nil {
-		return nil, false, err
-	}
-	if provider, err = goose.NewProvider(goose.DialectSQLite3, db, files); err != nil {
-		return nil, false, err
-	}
-	sources := provider.ListSources()
-	newest := sources[len(sources)-1].Version
-	if version > newest {
-		return nil, false, errLaterRelease(version, newest)
-	}
-	return provider, version < newest, nil
-}
-
-func errLaterRelease(version, newest int64) error {
-	return fmt.Errorf("written by a later release (schema %d; this release supports %d): "+
-		"use that release, or restore an older backup", version, newest)
-}
-
-// Migrate updates the schema of the database at path. Unless the database is new, it first
-// writes a backup to the same directory, and returns the backup's path.
+// Migrate updates the schema of the database at path, completely or not at all. Unless the database is new, it leaves a
+// backup in the same directory, and returns the backup's path.
 func Migrate(ctx context.Context, db *sql.DB, path string) (backup string, err error) {
 	version, err := schemaVersion(ctx, db)
 	if err != nil {
 		return "", err
 	}
-	provider, pending, err := Migrator(db, version)
-	if err != nil || !pending {
+	if err := CheckSchema(version); err != nil {
 		return "", err
 	}
+	backup, err = settleBackup(ctx, db, path) // of a process that was killed
+	if err != nil || version == NewestSchema {
+		return backup, err
+	}
 	if version > 0 {
-		backup = Timestamped(fmt.Sprintf("%s.schema-%d", path, version))
-		if err := WriteBackup(ctx, db, backup); err != nil {
+		if err := WriteBackup(ctx, db, path+stagedBackupSuffix); err != nil {
 			return "", fmt.Errorf("not migrated, because the backup failed: %w", err)
 		}
 	}
-	_, err = provider.Up(ctx)
-	return backup, err
+	failure := migrateSQLite(ctx, db)
+	backup, err = settleBackup(context.WithoutCancel(ctx), db, path)
+	return backup, errors.Join(failure, err)
+}
+
+func migrateSQLite(ctx context.Context, db *sql.DB) error {
+	// With ctx, a cancellation would roll back in the background, and the caller could not read the outcome.
+	tx, err := db.Begin()
+	if err != nil {
+		return err
+	}
+	defer tx.Rollback()
+	version, err := schemaVersion(ctx, tx) // `class link` and a server can both find the database new
+	if err != nil {
+		return err
+	}
+	if err := CheckSchema(version); err != nil {
+		return err
+	}
+	if err := sqliteDialect.migrate(ctx, tx, version); err != nil {
+		return err
+	}
+	return tx.Commit()
+}
+
+// settleBackup gives a staged backup its final name if its migration has committed, and otherwise deletes it.
+func settleBackup(ctx context.Context, db *sql.DB, path string) (backup string, err error) {
+	staged := path + stagedBackupSuffix
+	if !Exists(staged) {
+		return "", nil
+	}
+	current, err := schemaVersion(ctx, db)
+	if err != nil {
+		return "", err
+	}
+	file, previous, err := OpenExisting(ctx, staged)
+	if err != nil {
+		return "", fmt.Errorf("cannot read %s: %v", staged, err) // not wrapped: the database itself is not damaged
+	}
+	if err := file.Close(); err != nil {
+		return "", err
+	}
+	if previous == current {
+		return "", os.Remove(staged)
+	}
+	backup = Timestamped(fmt.Sprintf("%s.schema-%d", path, previous))
+	return backup, datadir.Publish(staged, backup)
 }
 
 // MigrationBackup returns the backup that [Open] wrote before migrating, or "" if it did not migrate.
@@ -89,13 +130,13 @@ func isDamaged(err error) bool {
 	return resultCode(err) == sqlite3.SQLITE_CORRUPT || resultCode(err) == sqlite3.SQLITE_NOTADB
 }
 
-// NeedsMigration is false for a missing or unreadable database, which Open creates or reports.
+// NeedsMigration reports whether Open would migrate the database, or finish doing so. It is false for a missing or
+// unreadable database, which Open creates or reports.
 func NeedsMigration(ctx context.Context, path string) bool {
 	db, version, err := OpenExisting(ctx, path)
 	if err != nil {
 		return false
 	}
 	defer db.Close()
-	_, pending, _ := Migrator(db, version)
-	return pending
+	return version < NewestSchema || Exists(path+stagedBackupSuffix)
 }

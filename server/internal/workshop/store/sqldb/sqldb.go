@@ -4,7 +4,6 @@ package sqldb
 import (
 	"context"
 	"database/sql"
-	"embed"
 	"errors"
 	"fmt"
 	"net/url"
@@ -16,9 +15,6 @@ import (
 	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/workshop"
 )
-
-//go:embed migrations/*.sql
-var Migrations embed.FS
 
 // SqliteName is the database, below the folder of --data.
 const SqliteName = "class.sqlite"
@@ -64,7 +60,7 @@ func Open(ctx context.Context, folder string) (*DB, error) {
 	} else if err != nil && space.Free() < logSpace {
 		err = fmt.Errorf("the disk is full and the reserve is used up; free at least %s there, and start again: %w",
 			workshop.FormatSize(MinFree), err)
-	} else if err != nil && ctx.Err() != nil { // each migration is one transaction
+	} else if err != nil && ctx.Err() != nil {
 		err = fmt.Errorf("interrupted while opening or migrating; nothing is lost, so start again: %w", ctx.Err())
 	}
 	if err != nil {
