@@ -106,6 +106,14 @@ func Open(ctx context.Context, dir, database string, log *slog.Logger) (*Server,
 	if backup := store.MigrationBackup(); backup != "" {
 		log.Info("database migrated", "backup", backup)
 	}
+	store.SetLogger(log)
+	copies, err := store.Copies(ctx)
+	if err != nil {
+		log.Warn("cannot list the copies of the database", "error", err.Error())
+	}
+	for _, c := range copies {
+		log.Info("database copy", "file", c.Path, "expires", c.Expires.Format(time.RFC3339))
+	}
 	return &Server{dir: dir, log: log, Store: store, Close: func() {
 		_ = store.Close() // everything that was acknowledged is already on disk
 		release()
@@ -266,7 +274,7 @@ func (r *Server) Ready(ctx context.Context) error {
 	}
 }
 
-// maintain checks the disk, deletes expired workshops and finishes pending erasures, now and every minute.
+// maintain checks the disk, deletes expired workshops and copies, and finishes pending erasures, now and every minute.
 func (r *Server) maintain(ctx context.Context) {
 	for {
 		if err := errors.Join(r.Store.HoldReserve(), r.Store.Ready(ctx)); err != nil && ctx.Err() == nil {
@@ -284,6 +292,9 @@ func (r *Server) maintain(ctx context.Context) {
 			} else if gone > 0 {
 				r.log.Info("old workshops are deleted", "workshops", gone)
 			}
+		}
+		if err := r.Store.ExpireCopies(ctx); err != nil && ctx.Err() == nil {
+			r.log.Warn("cannot delete an expired copy of the database", "error", err.Error())
 		}
 		if err := r.Store.Erase(ctx); err != nil && r.dir != "" && ctx.Err() == nil {
 			r.log.Warn("deleted data is still in the database file", "error", err.Error())

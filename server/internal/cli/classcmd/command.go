@@ -151,7 +151,7 @@ workshop. The lab is in DIR/assets, named after the start of its SHA-256.`,
 		Use: "restore FILE", Short: "Restore the database from a backup (stop the server first)", Args: cobra.ExactArgs(1),
 		Long: `restore verifies a backup and makes it the database of --data, even if the current
 database is damaged. It renames the current database and prints the new name;
-restore that file to undo the restore.`,
+restore that file to undo the restore. The server deletes it after 30 days.`,
 		Example: "  quorumlab class restore --data ~/class monday.sqlite",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if database() != "" {
@@ -168,6 +168,7 @@ restore that file to undo the restore.`,
 			fmt.Fprintln(cmd.ErrOrStderr(), "restored", args[0])
 			if before != "" {
 				fmt.Fprintln(cmd.OutOrStdout(), "previous database:", before)
+				fmt.Fprintf(cmd.ErrOrStderr(), "The server deletes it after %d days.\n", sqldb.CopyDays)
 			}
 			return nil
 		},

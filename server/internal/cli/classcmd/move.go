@@ -53,7 +53,8 @@ If you omit --from or --to, move uses $` + cli.DatabaseVariable + ` in its place
 				}
 			})
 			if err == nil {
-				fmt.Fprintf(cmd.OutOrStdout(), "Copied and verified %s. The source is unchanged.\nNext, start %s.\n",
+				fmt.Fprintf(cmd.OutOrStdout(), "Copied and verified %s. The source is unchanged.\nNext, start %s.\n"+
+					"Once that works, delete the source: erasures and retention no longer reach it.\n",
 					console.Count(rows, "row"), next)
 			}
 			return err

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"os"
 	"path/filepath"
 
@@ -47,6 +48,7 @@ func Restore(ctx context.Context, folder, backup string) (before string, err err
 		return "", err
 	}
 	defer release()
+	finishErasures(ctx, folder)
 	staging := filepath.Join(folder, sqldb.RestoreStaging)
 	if err := os.Mkdir(staging, 0o700); err != nil {
 		return "", err
@@ -74,6 +76,19 @@ func Restore(ctx context.Context, folder, backup string) (before string, err err
 	return before, datadir.Publish(staged, current)
 }
 
+// finishErasures completes the erasures that a stopped server has left pending, whose record a restore would replace.
+// It ignores failures, because a restore is also the remedy for a damaged database.
+func finishErasures(ctx context.Context, folder string) {
+	if !sqldb.HasPendingErasures(ctx, filepath.Join(folder, sqldb.SqliteName)) {
+		return
+	}
+	if db, err := sqldb.Open(ctx, folder); err == nil {
+		defer db.Close()
+		db.SetLogger(slog.Default())
+		_ = db.Erase(ctx)
+	}
+}
+
 // stage copies a backup to a single file and verifies the copy.
 func stage(ctx context.Context, backup, staged string) (err error) {
 	if info, err := os.Stat(backup); err == nil && info.IsDir() {
@@ -82,9 +97,11 @@ func stage(ctx context.Context, backup, staged string) (err error) {
 	if err := datadir.Copy(backup, staged); err != nil {
 		return err
 	}
-	// The database of a server that crashed has committed transactions in its log.
-	if err := datadir.Copy(backup+sqldb.WalSuffix, staged+sqldb.WalSuffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
+	// After a crash, the log has committed transactions, and the journal undoes an unfinished one.
+	for _, suffix := range []string{sqldb.WalSuffix, sqldb.JournalSuffix} {
+		if err := datadir.Copy(backup+suffix, staged+suffix); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return err
+		}
 	}
 	db, version, err := sqldb.OpenExisting(ctx, staged)
 	if err != nil {
@@ -94,12 +111,8 @@ func stage(ctx context.Context, backup, staged string) (err error) {
 	if err := sqldb.CheckSchema(version); err != nil {
 		return err
 	}
-	var result string
-	if err := db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&result); err != nil {
-		return fmt.Errorf("the file is damaged: %w", err)
-	}
-	if result != "ok" {
-		return fmt.Errorf("the file is damaged: %s", result)
+	if err := sqldb.CheckIntegrity(ctx, db); err != nil {
+		return err
 	}
 	return sqldb.TruncateLog(ctx, db)
 }

@@ -66,6 +66,9 @@ type Database interface {
 	StorageWarning(ctx context.Context, workshopID string) (string, error)
 	HoldReserve() error
 	Erase(context.Context) error
+	Copies(context.Context) ([]sqldb.Copy, error)
+	ExpireCopies(context.Context) error
+	SetLogger(*slog.Logger)
 }
 
 // withTopics creates each topic after those that it uses. It closes db if it fails.

@@ -64,17 +64,15 @@ func erasePerson(tx *sql.Tx, l *workshop.Learner) error {
 			return err
 		}
 	}
+	if err := sqldb.RequestPersonErasure(tx, l); err != nil {
+		return err
+	}
 	return deleteEntries(tx, sqldb.PersonEntries, l.ID)
 }
 
-// eraseRows runs a deletion and then removes its remains from the disk.
+// eraseRows runs a deletion and then removes its remains from the disk, including the copies of the database.
 func (s *Store) eraseRows(ctx context.Context, workshopID string, do func(*sql.Tx) error) error {
-	err := s.db.TransactUsingReserve(ctx, sqldb.LockWorkshop(workshopID), func(tx *sql.Tx) error {
-		if err := do(tx); err != nil {
-			return err
-		}
-		return sqldb.RequestErasure(tx)
-	})
+	err := s.db.TransactUsingReserve(ctx, sqldb.LockWorkshop(workshopID), do)
 	if err == nil {
 		_ = s.db.Erase(context.WithoutCancel(ctx)) // stays pending on failure
 	}
@@ -97,6 +95,9 @@ func deleteEntries(tx *sql.Tx, entries, id string) error {
 }
 
 func deleteWorkshop(tx *sql.Tx, id string) error {
+	if err := sqldb.RequestWorkshopErasure(tx, id); err != nil {
+		return err
+	}
 	if err := deleteEntries(tx, sqldb.WorkshopEntries, id); err != nil {
 		return err
 	}

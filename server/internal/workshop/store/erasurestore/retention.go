@@ -25,10 +25,7 @@ func (s *Store) Expire(ctx context.Context, before time.Time) (gone int, err err
 			if err != nil {
 				return sqldb.TranslateNoRows(err)
 			}
-			if err := deleteWorkshop(tx, id); err != nil {
-				return err
-			}
-			return sqldb.RequestErasure(tx)
+			return deleteWorkshop(tx, id)
 		})
 		if err == nil {
 			gone++

@@ -15,10 +15,14 @@ import (
 	"quorumlab/server/internal/workshop"
 )
 
-// Suffixes of SQLite's write-ahead log, and of all files that make up a database.
-const WalSuffix = "-wal"
+// Suffixes of SQLite's write-ahead log and rollback journal.
+const (
+	WalSuffix     = "-wal"
+	JournalSuffix = "-journal"
+)
 
-var DatabaseSuffixes = []string{"", WalSuffix, "-shm", "-journal"}
+// DatabaseSuffixes are those of all files that make up a database.
+var DatabaseSuffixes = []string{"", WalSuffix, "-shm", JournalSuffix}
 
 // OpenExisting opens a Quorum Lab database without migrating it.
 func OpenExisting(ctx context.Context, path string) (db *sql.DB, version int64, err error) {
@@ -59,9 +63,26 @@ func WriteBackup(ctx context.Context, db *sql.DB, path string) error {
 	return datadir.Publish(partial, path)
 }
 
+var errIntegrity = errors.New("the file is damaged")
+
+// CheckIntegrity reads a whole database, and reports the first damage.
+func CheckIntegrity(ctx context.Context, db *sql.DB) error {
+	var result string
+	err := db.QueryRowContext(ctx, "PRAGMA integrity_check(1)").Scan(&result)
+	switch {
+	case isDamaged(err):
+		return fmt.Errorf("%w: %w", errIntegrity, err)
+	case err == nil && result != "ok":
+		return fmt.Errorf("%w: %s", errIntegrity, result)
+	}
+	return err
+}
+
+const timestampLayout = "20060102-150405"
+
 // Timestamped returns an unused file name that consists of path and the current time.
 func Timestamped(path string) string {
-	base := path + "." + time.Now().UTC().Format("20060102-150405")
+	base := path + "." + time.Now().UTC().Format(timestampLayout)
 	name := base
 	for n := 2; Exists(name) || Exists(name+WalSuffix); n++ {
 		name = fmt.Sprintf("%s-%d", base, n)

@@ -6,6 +6,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net/url"
 	"path/filepath"
 	"sync/atomic"
@@ -29,8 +30,13 @@ type DB struct {
 	Eraser   eraser
 	Storage  *storage
 
+	dir             string // empty on PostgreSQL
+	log             *slog.Logger
 	migrationBackup string
 }
+
+// SetLogger sets where the deletion of a [Copy] is reported. Call it before serving.
+func (s *DB) SetLogger(log *slog.Logger) { s.log = log }
 
 // Open opens the database of a folder, and makes or migrates it.
 func Open(ctx context.Context, folder string) (*DB, error) {
@@ -72,6 +78,7 @@ func Open(ctx context.Context, folder string) (*DB, error) {
 	}
 	return &DB{
 		Writer: newWriter(write), Read: newSQLitePool(read), now: time.Now, Storage: space, migrationBackup: backup,
+		dir: filepath.Dir(path), log: slog.New(slog.DiscardHandler),
 	}, nil
 }
 

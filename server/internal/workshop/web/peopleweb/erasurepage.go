@@ -17,7 +17,7 @@ func describeErasure(l *workshop.Learner) string {
 		text = "This erases all runs and grades in this workshop. The entry on the instructor's roster stays, " +
 			"with the number of used exam attempts."
 	}
-	return text + " It cannot be undone. Copies in the server's backups stay until those are deleted."
+	return text + " It cannot be undone. "
 }
 
 // EraseMyData erases the learner's data or, if the workshop requires approval, requests that.
@@ -33,13 +33,13 @@ func EraseMyData(c *handler.Call) error {
 		return c.Confirm(handler.Question{
 			Title: "Ask staff to erase your data?", Yes: "Send the request", Cancel: page,
 			Text: "You can keep working, and withdraw the request, until staff approve it. " + describeErasure(l) +
-				BrowserKeepsRuns,
+				handler.BackupsKeepData + BrowserKeepsRuns,
 		})
 	case c.WantsConfirmation():
 		c.Request().PostForm.Set("erases", l.EntryID()) // tells the page to delete its copies of sent work
 		return c.Confirm(handler.Question{
 			Title: "Erase your data permanently?", Yes: "Erase permanently", Cancel: page,
-			Text: describeErasure(l) + BrowserKeepsRuns,
+			Text: describeErasure(l) + handler.BackupsKeepData + BrowserKeepsRuns,
 		})
 	case needsApproval:
 		err = c.Store.Erasure.RequestErasure(c.Ctx(), l, true)
@@ -71,7 +71,7 @@ func DecideErasure(c *handler.Call) error {
 		return workshop.Invalid("the decision must be approve or decline")
 	case c.WantsConfirmation():
 		return c.ConfirmAbout("Erase the data of %s?", "Erase permanently",
-			describeErasure(l)+" Export the grades first if you must keep them.")
+			describeErasure(l)+c.ErasureReach()+" Export the grades first if you must keep them.")
 	}
 	return c.Saved(c.Store.Erasure.EraseLearnersData(c.Ctx(), c.Workshop, l.ID), "/people")
 }

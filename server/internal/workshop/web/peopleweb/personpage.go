@@ -215,7 +215,7 @@ func ErasePerson(c *handler.Call) error {
 		return workshop.Invalid("delete the person before you erase them")
 	case c.WantsConfirmation():
 		return c.ConfirmAbout("Erase %s permanently?", "Erase permanently",
-			"This erases their name, runs, grades and history entries. It cannot be undone.")
+			"This erases their name, runs, grades and history entries. It cannot be undone. "+c.ErasureReach())
 	}
 	return c.Saved(c.Store.Erasure.ErasePerson(c.Ctx(), c.Workshop, l.ID, "Erased a person permanently"), "/people")
 }

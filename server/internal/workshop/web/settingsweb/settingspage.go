@@ -153,7 +153,8 @@ func EraseWorkshop(c *handler.Call) error {
 	if c.WantsConfirmation() {
 		return c.Confirm(handler.Question{
 			Title: "Erase " + w.Title + " permanently?", Yes: "Erase permanently", Cancel: "/settings",
-			Text: "This erases " + workshop.Count(w.Learners, "person") + " with all runs and grades. It cannot be undone.",
+			Text: "This erases " + workshop.Count(w.Learners, "person") + " with all runs and grades. It cannot be undone. " +
+				c.ErasureReach(),
 		})
 	}
 	if err := c.Store.Erasure.EraseWorkshop(c.Ctx(), w.ID); err != nil {
@@ -198,9 +199,13 @@ func ShowStorage(c *handler.Call) error {
 	}
 	slices.SortStableFunc(people, func(a, b *workshop.Learner) int { return cmp.Compare(b.Bytes, a.Bytes) })
 	people, pages := handler.Paginate(people, c.QueryParams())
+	copies, err := c.Store.Copies(c.Ctx())
+	if err != nil {
+		return err
+	}
 	learnerQuota, workshopQuota := c.Store.Quotas()
 	return c.RenderInWorkshop(http.StatusOK, "storage", handler.View{
-		"People": people, "Pager": pages, "Total": total,
+		"People": people, "Pager": pages, "Total": total, "Copies": copies,
 		"LearnerQuota": learnerQuota, "WorkshopQuota": workshopQuota,
 	})
 }

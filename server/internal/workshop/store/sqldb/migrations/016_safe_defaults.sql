@@ -18,3 +18,7 @@ CREATE TABLE learner_devices (
     device  TEXT NOT NULL,
     PRIMARY KEY (learner, device)
 );
+-- What has yet to be erased from the copies in the data directory; see copyerasure.go.
+ALTER TABLE pending_erasures ADD COLUMN workshop TEXT NOT NULL DEFAULT ''; -- '': only the database file is left to rewrite
+ALTER TABLE pending_erasures ADD COLUMN entry TEXT NOT NULL DEFAULT '';    -- '': the whole workshop
+ALTER TABLE pending_erasures ADD COLUMN name_hash TEXT NOT NULL DEFAULT '';
