@@ -17,7 +17,7 @@ func Reachable(requested, listens string, own []net.IP) (host string, localOnly 
 		name, port = strings.Trim(requested, "[]"), ""
 	}
 	bound, _, err := net.SplitHostPort(listens)
-	if err != nil || !isLoopback(name) && !isWildcard(name) {
+	if err != nil || !IsLoopback(name) && !isWildcard(name) {
 		return requested, false
 	}
 	if isWildcard(bound) {
@@ -27,7 +27,7 @@ func Reachable(requested, listens string, own []net.IP) (host string, localOnly 
 		}
 		return join(own[usable].String(), port), false
 	}
-	if isLoopback(bound) {
+	if IsLoopback(bound) {
 		return requested, true
 	}
 	return listens, false
@@ -37,7 +37,8 @@ func join(name, port string) string { return strings.TrimSuffix(net.JoinHostPort
 
 func isWildcard(name string) bool { return name == "" || net.ParseIP(name).IsUnspecified() }
 
-func isLoopback(name string) bool {
+// IsLoopback reports whether a host name or address, without a port, means this machine.
+func IsLoopback(name string) bool {
 	name = strings.TrimSuffix(strings.ToLower(name), ".")
 	return name == "localhost" || strings.HasSuffix(name, ".localhost") || net.ParseIP(name).IsLoopback()
 }

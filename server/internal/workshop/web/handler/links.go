@@ -2,6 +2,7 @@ package handler
 
 import (
 	"net/http"
+	"net/url"
 
 	"quorumlab/server/internal/publicurl"
 )
@@ -38,6 +39,23 @@ func (c *Call) SetSession(value string, seconds int) {
 		MaxAge:   seconds,
 		HttpOnly: true,
 		SameSite: http.SameSiteLaxMode,
-		Secure:   c.Scheme() == "https" || c.URL != nil && c.URL.Scheme == "https",
+		Secure:   c.browserUsesHTTPS(),
 	})
+}
+
+// browserUsesHTTPS decides whether cookies are Secure. It needs no help from a proxy that terminates TLS. A client that
+// forges these headers only affects its own cookie.
+func (c *Call) browserUsesHTTPS() bool {
+	if c.Scheme() == "https" || c.URL != nil && c.URL.Scheme == "https" {
+		return true
+	}
+	r := c.Request()
+	site := r.Header.Get("Sec-Fetch-Site")
+	// The Origin of an LMS says nothing about this server.
+	origin, err := url.Parse(r.Header.Get("Origin"))
+	if err == nil && origin.Host != "" && (origin.Host == r.Host || site == "same-origin") {
+		return origin.Scheme == "https"
+	}
+	// Opening a link sends no Origin, but browsers send Sec-Fetch-Site only over HTTPS and to loopback hosts.
+	return site != "" && !publicurl.IsLoopback((&url.URL{Host: r.Host}).Hostname())
 }

@@ -27,7 +27,7 @@ func (c *Call) PublicBase() string {
 func (c *Call) ProofCookie(state, value string) *http.Cookie {
 	cookie := &http.Cookie{
 		Name: "quorumlab_sign_in_" + state, Value: value, Path: c.Subpath() + "/", MaxAge: int(idtoken.MaxAge.Seconds()),
-		HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(c.PublicBase(), "https:"),
+		HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: c.browserUsesHTTPS(),
 	}
 	if value == "" {
 		cookie.MaxAge = -1
