@@ -14,16 +14,16 @@ import (
 // plainLetters replaces the letters that Unicode does not decompose into a letter and an accent.
 var plainLetters = strings.NewReplacer("ø", "o", "ł", "l", "đ", "d", "ð", "d", "ı", "i", "æ", "ae", "œ", "oe", "þ", "th")
 
-// Fold removes case, accents and apostrophes. Folded names sort alphabetically.
+// Fold removes case, accents, apostrophes and invisible characters. Folded names sort alphabetically.
 func Fold(name string) string {
 	return plainLetters.Replace(strings.Map(func(r rune) rune {
 		// Combining marks outside this block are vowels in other scripts, and tell names apart.
 		accent := r >= 0x300 && r <= 0x36f
-		if accent || unicode.Is(unicode.Cf, r) || strings.ContainsRune("'’‘`´ʼʻ′", r) {
+		if accent || strings.ContainsRune("'’‘`´ʼʻ′", r) {
 			return -1
 		}
 		return r
-	}, norm.NFD.String(cases.Fold().String(name))))
+	}, norm.NFD.String(cases.Fold().String(Visible(name)))))
 }
 
 // Key is equal for names that differ only in case, accents, apostrophes, separators and word order.
@@ -35,9 +35,9 @@ func Key(name string) string {
 	return cmp.Or(strings.Join(words, " "), name)
 }
 
-// Equal reports whether two names are the same except for case and "Last, First" notation.
+// Equal reports whether two names are the same except for case, invisible characters and "Last, First" notation.
 func Equal(a, b string) bool {
-	return strings.EqualFold(FirstLast(a), FirstLast(b))
+	return strings.EqualFold(FirstLast(Visible(a)), FirstLast(Visible(b)))
 }
 
 // FirstLast converts "Lovelace, Ada" to "Ada Lovelace". It returns other names unchanged.

@@ -3,10 +3,10 @@ package sheet
 import (
 	"regexp"
 	"strings"
-	"unicode"
 
 	"golang.org/x/text/unicode/norm"
 
+	"quorumlab/server/internal/personname"
 	"quorumlab/server/internal/safecsv"
 )
 
@@ -14,17 +14,7 @@ import (
 // character or as e with an accent). What cannot be seen goes: it would turn round the text
 // that follows, or make two names look the same. Nothing is left of a text without a letter.
 func Clean(s string) string {
-	s = strings.Map(func(r rune) rune {
-		if unicode.Is(unicode.Bidi_Control, r) || strings.ContainsRune("\u00ad\u200b\u2060\ufeff", r) {
-			return -1
-		}
-		return r
-	}, strings.ToValidUTF8(s, "\ufffd"))
-	s = norm.NFC.String(strings.Join(strings.FieldsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " "))
-	if !strings.ContainsFunc(s, unicode.IsPrint) {
-		return ""
-	}
-	return s
+	return norm.NFC.String(personname.Tidy(strings.ToValidUTF8(s, "\ufffd")))
 }
 
 // quote keeps a name from being read as a number, a date or a time. Identifiers are written without it, because a

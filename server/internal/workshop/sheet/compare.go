@@ -43,7 +43,7 @@ func Compare(have []Person, roster *Roster) Plan {
 	var plan Plan
 	index := map[string][]int{} // by key, by name, by e-mail address, by both
 	for i, p := range have {
-		for _, key := range []string{"key " + strings.ToLower(p.Key), "name " + words(p.Name), both(p.Name, p.Email), both(p.Name, p.Key)} {
+		for _, key := range []string{"key " + nameKey(p.Key), "name " + words(p.Name), both(p.Name, p.Email), both(p.Name, p.Key)} {
 			index[key] = append(index[key], i)
 		}
 		address := "address " + strings.ToLower(p.Email)

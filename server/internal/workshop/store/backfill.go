@@ -12,20 +12,29 @@ import (
 
 // backfill computes the columns that a migration cannot compute in SQL. It resumes after a crash.
 func (s *Store) backfill(ctx context.Context) error {
-	pairs := func(query string) ([]*[2]string, error) {
-		return sqldb.SelectAll(ctx, s.db.Read, func(row *[2]string) []any { return []any{&row[0], &row[1]} }, query)
-	}
-	people, err := pairs("SELECT id, name FROM learners WHERE name_key = ''")
+	// Beyond ASCII, a key depends on Unicode's tables and on which characters count as invisible, and both change.
+	var people [][2]string
+	err := s.db.Each(ctx, func(scan sqldb.ScanFunc) error {
+		var id, name, key string
+		err := scan(&id, &name, &key)
+		if key != personname.Key(name) {
+			people = append(people, [2]string{id, name})
+		}
+		return err
+	}, "SELECT id, name, name_key FROM learners WHERE name_key = '' OR octet_length(name) > length(name)")
 	if err != nil {
 		return err
 	}
-	tasks, err := pairs("SELECT workshop, exercise FROM tasks WHERE kind = ''")
+	tasks, err := sqldb.SelectAll(ctx, s.db.Read, func(row *[2]string) []any { return []any{&row[0], &row[1]} },
+		"SELECT workshop, exercise FROM tasks WHERE kind = ''")
 	if err != nil || len(people)+len(tasks) == 0 {
 		return err
 	}
 	return s.db.TransactUsingReserve(ctx, sqldb.NoLock, func(tx *sql.Tx) error {
 		for _, row := range people {
-			if _, err := tx.Exec("UPDATE learners SET name_key = ? WHERE id = ?", personname.Key(row[1]), row[0]); err != nil {
+			// Another server may have renamed the person since.
+			_, err := tx.Exec("UPDATE learners SET name_key = ? WHERE id = ? AND name = ?", personname.Key(row[1]), row[0], row[1])
+			if err != nil {
 				return err
 			}
 		}

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"quorumlab/server/internal/postgres"
 	"quorumlab/server/internal/workshop/store/correctionstore"
 	"quorumlab/server/internal/workshop/store/erasurestore"
 	"quorumlab/server/internal/workshop/store/examstore"
@@ -52,7 +53,6 @@ type Store struct {
 
 // Database is the part of [sqldb.DB] that code above the store can use. It runs no SQL of the caller.
 type Database interface {
-	Prepare(context.Context) error
 	Ready(context.Context) error
 	Close() error
 	Shared() bool
@@ -132,6 +132,17 @@ func OpenPostgres(ctx context.Context, url string, log *slog.Logger) (*Store, er
 		return nil, errors.Join(err, s.Close())
 	}
 	return s, nil
+}
+
+// Prepare creates or migrates the tables of a store from [Connect]. It can be called again after an error.
+func (s *Store) Prepare(ctx context.Context) error {
+	if !s.Shared() {
+		return nil // Open has done it
+	}
+	if err := s.db.Prepare(ctx); err != nil {
+		return err
+	}
+	return s.backfill(postgres.Patient(ctx))
 }
 
 // Connect is [OpenPostgres] for a process that must also start during an outage. It only checks the URL. The store is

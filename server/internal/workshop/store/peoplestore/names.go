@@ -102,6 +102,7 @@ func (s *Store) VacateRosterEntry(tx *sql.Tx, l *workshop.Learner, erasedAttempt
 func (s *Store) CopyRosterEntry(
 	tx *sql.Tx, l *workshop.Learner, name string, extensions map[string]time.Time, erasedAttempts int,
 ) (*workshop.Learner, error) {
+	name = cmp.Or(workshop.FitName(name, workshop.MaxName), "Unnamed") // a stored name can be blank, but a new one cannot
 	fresh := &workshop.Learner{Workshop: l.Workshop, Name: name, Key: l.Key, Email: l.Email, LMS: l.LMS, Group: l.Group}
 	if _, err := s.admit(tx, fresh); err != nil {
 		return nil, err

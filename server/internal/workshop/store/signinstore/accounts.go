@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/sheet"
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
@@ -23,7 +22,13 @@ const (
 // SetupLink makes a link to choose a password for an instructor, who may be new. Links
 // that were made for them before no longer work.
 func (s *Store) SetupLink(ctx context.Context, name string) (word string, err error) {
-	if name, err = workshop.CleanName(name); err != nil {
+	stored, err := s.storedAccountName(ctx, name)
+	if err != nil {
+		return "", err
+	}
+	if stored != "" {
+		name = stored
+	} else if name, err = workshop.CleanName(name); err != nil {
 		return "", err
 	}
 	word, hash := workshop.NewSecret()
@@ -108,9 +113,12 @@ var unknownPassword = sync.OnceValue(func() string {
 // SignIn gives the id of the instructor with this name and password; ErrNone if one of
 // them is wrong.
 func (s *Store) SignIn(ctx context.Context, name, password string) (id string, err error) {
+	if name, err = s.storedAccountName(ctx, name); err != nil {
+		return "", err
+	}
 	hashed := ""
 	err = s.db.Read.QueryRowContext(ctx, "SELECT id, password FROM instructors WHERE name = ? AND password <> ''",
-		sheet.Clean(name)).Scan(&id, &hashed)
+		name).Scan(&id, &hashed)
 	if errors.Is(err, sql.ErrNoRows) {
 		hashed, err = unknownPassword(), nil
 	}

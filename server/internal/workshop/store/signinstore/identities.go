@@ -23,7 +23,7 @@ func (s *Store) EnsureAccount(ctx context.Context, who workshop.Identity, mayCre
 	err = s.db.TransactUsingReserve(ctx, sqldb.LockAccounts, func(tx *sql.Tx) error {
 		err := tx.QueryRow(AccountOfIdentity, who.Issuer, who.Subject).Scan(&id)
 		if errors.Is(err, sql.ErrNoRows) {
-			id, err = s.insertAccount(tx, who)
+			id, err = s.insertAccount(ctx, tx, who)
 		}
 		if err == nil && mayCreate {
 			_, err = tx.Exec("UPDATE instructors SET assistant = 0 WHERE id = ?", id)
@@ -35,7 +35,7 @@ func (s *Store) EnsureAccount(ctx context.Context, who workshop.Identity, mayCre
 
 // insertAccount puts the source into the account's name. People choose their own names at many issuers, and
 // `class link NAME` would otherwise hand this account to the person whom the operator means.
-func (s *Store) insertAccount(tx *sql.Tx, who workshop.Identity) (string, error) {
+func (s *Store) insertAccount(ctx context.Context, tx *sql.Tx, who workshop.Identity) (string, error) {
 	id := workshop.NewID()
 	for n := 1; ; n++ {
 		source := workshop.FitName(who.Source, 32)
@@ -43,7 +43,7 @@ func (s *Store) insertAccount(tx *sql.Tx, who workshop.Identity) (string, error)
 			source += fmt.Sprint(" ", n)
 		}
 		name := workshop.FitName(who.DisplayName(), 40) + " (" + source + ")"
-		if err := checkAccountName(tx, name, s.db.Micros()); errors.Is(err, ErrAccountExists) {
+		if err := checkAccountName(ctx, tx, name, s.db.Micros()); errors.Is(err, ErrAccountExists) {
 			continue
 		} else if err != nil {
 			return "", err
@@ -55,12 +55,6 @@ func (s *Store) insertAccount(tx *sql.Tx, who workshop.Identity) (string, error)
 		}
 		return id, linkAccount(tx, id, who)
 	}
-}
-
-// checkAccountName returns [ErrAccountExists] if an account has the name, or a pending setup link reserves it.
-func checkAccountName(tx *sql.Tx, name string, now int64) error {
-	return sqldb.CheckCount(tx, 0, ErrAccountExists, `SELECT count(*) + (SELECT count(*) FROM instructors WHERE name = ?1)
-		FROM links WHERE subject = ?1 AND expires > ?2`, name, now)
 }
 
 // LinkAccount lets an identity sign in to an account. The caller must have proof that one person holds both.

@@ -114,7 +114,7 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 			return sqldb.TranslateNoRows(err)
 		}
 		if a.password != "" {
-			if err := checkAccountName(tx, a.Name, s.db.Micros()); err != nil {
+			if err := checkAccountName(ctx, tx, a.Name, s.db.Micros()); err != nil {
 				return err
 			}
 			_, err := tx.Exec("INSERT INTO instructors (id, name, password, created, assistant) VALUES (?, ?, ?, ?, 1)",
