@@ -34,17 +34,3 @@ func Key(name string) string {
 	slices.Sort(words)
 	return cmp.Or(strings.Join(words, " "), name)
 }
-
-// Equal reports whether two names are the same except for case, invisible characters and "Last, First" notation.
-func Equal(a, b string) bool {
-	return strings.EqualFold(FirstLast(Visible(a)), FirstLast(Visible(b)))
-}
-
-// FirstLast converts "Lovelace, Ada" to "Ada Lovelace". It returns other names unchanged.
-func FirstLast(name string) string {
-	last, first, ok := strings.Cut(name, ", ")
-	if !ok || strings.Contains(first, ",") {
-		return name
-	}
-	return first + " " + last
-}

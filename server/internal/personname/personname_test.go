@@ -35,3 +35,22 @@ func TestScriptsKeepTheCharactersThatShapeThem(t *testing.T) {
 		}
 	}
 }
+
+func TestSuffixesMatchInAnyNotation(t *testing.T) {
+	const stored = "Martin King, Jr."
+	for _, typed := range []string{
+		"martin king jr", "Martin King,Jr.", "King, Martin, Jr.", "King Jr., Martin", "King, Jr., Martin", "King, Martin Jr", "Jr. Martin King",
+	} {
+		if !Equal(typed, stored) || Key(typed) != Key(stored) {
+			t.Errorf("%q does not match", typed)
+		}
+	}
+	if !Equal("Example, Ada, MD", "example, ada, md") {
+		t.Error("case matters")
+	}
+	for _, typed := range []string{"Martin King", "Martin King, Sr.", "King Martin Jr."} {
+		if Equal(typed, stored) {
+			t.Errorf("%q matches", typed)
+		}
+	}
+}

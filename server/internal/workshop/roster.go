@@ -15,17 +15,27 @@ import (
 func CompareRoster(people []*Learner, roster *sheet.Roster) (*sheet.Plan, []string) {
 	var present []sheet.Person
 	hidden := map[string]*Learner{} // by the roster key, or else the name, of a deleted or merged entry
+	hide := func(entry, person *Learner) {
+		if entry.Key != "" {
+			hidden[entry.Key] = person
+		}
+		if entry.RosterID() == "" {
+			for _, key := range sheet.NameKeys(entry.Name) {
+				hidden[key] = person
+			}
+		}
+	}
 	for _, l := range people {
 		name := l.Name
 		for _, alias := range l.Aliases() {
-			if hidden[cmp.Or(alias.Key, personname.Key(alias.Name))] = l; alias.ID == l.RosterEntry {
+			if hide(alias, l); alias.ID == l.RosterEntry {
 				name = alias.Name
 			}
 		}
 		if l.Deleted.IsZero() {
 			present = append(present, sheet.Person{ID: l.ID, Name: name, Key: l.Key, Email: l.Email})
 		} else {
-			hidden[cmp.Or(l.Key, personname.Key(l.Name))] = l
+			hide(l, l)
 		}
 		if l.RosterEntry != l.ID {
 			hidden[personname.Key(l.Name)] = l

@@ -138,7 +138,7 @@ func TestNamesComeBack(t *testing.T) {
 			for i := range name {
 				name[i] = letters[random.IntN(len(letters))]
 			}
-			if cleaned := Clean(string(name)); cleaned != "" && !seen[nameKey(cleaned)] {
+			if cleaned := Clean(string(name)); cleaned != "" && cleaned == withoutMarker(cleaned) && !seen[nameKey(cleaned)] {
 				seen[nameKey(cleaned)] = true
 				b.Rows = append(b.Rows, Row{Name: norm.NFD.String(cleaned), Cells: []Cell{{}}})
 			}

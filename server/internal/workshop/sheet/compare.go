@@ -43,8 +43,11 @@ func Compare(have []Person, roster *Roster) Plan {
 	var plan Plan
 	index := map[string][]int{} // by key, by name, by e-mail address, by both
 	for i, p := range have {
-		for _, key := range []string{"key " + nameKey(p.Key), "name " + words(p.Name), both(p.Name, p.Email), both(p.Name, p.Key)} {
+		for _, key := range []string{"key " + nameKey(p.Key), both(p.Name, p.Email), both(p.Name, p.Key)} {
 			index[key] = append(index[key], i)
+		}
+		for _, key := range NameKeys(p.Name) {
+			index["name "+key] = append(index["name "+key], i)
 		}
 		address := "address " + strings.ToLower(p.Email)
 		index[address] = append(index[address], i)
@@ -135,8 +138,12 @@ func (plan *Plan) add(p Person, e Entry) {
 	if e.Email != "" {
 		c.After.Email = e.Email
 	}
+	identified := c.After.Key != p.Key
+	if !identified && !strong(p) && c.After.Name != p.Name { // the old name would otherwise count as an ID
+		c.After.Key = e.Key
+	}
 	switch {
-	case c.After.Key != p.Key && words(e.Name) == words(p.Name):
+	case identified && words(e.Name) == words(p.Name):
 		plan.Matched = append(plan.Matched, c)
 	case c.After.Name != p.Name:
 		plan.Renamed = append(plan.Renamed, c)

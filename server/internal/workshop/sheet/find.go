@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"quorumlab/server/internal/personname"
 )
 
 // table is what of a file is about people.
@@ -28,7 +30,8 @@ func (t *table) has(column string) bool {
 // find finds the separator, the header and the people of a text.
 func find(text string) (*table, error) {
 	text = markdownLine.ReplaceAllString(text, "")
-	if t := cmp.Or(recipients(text), addresses(text)); t != nil {
+	list := withoutMarkers(text)
+	if t := cmp.Or(recipients(list), addresses(list)); t != nil {
 		return t, nil
 	}
 	text, said := separator(text)
@@ -44,13 +47,38 @@ func find(text string) (*table, error) {
 		if t == nil || best != nil && (len(t.columns) < len(best.columns) || len(t.columns) == len(best.columns) && width <= wide) {
 			continue
 		}
+		if sep == ',' {
+			rejoinSuffixes(text, t.rows, width)
+		}
 		t.quotes = quotes
 		best, wide = t, width
 	}
 	if best != nil {
 		return best, nil
 	}
+	// In a table whose columns the user has to choose, "-" and "1." can be cells.
+	if t, err := headless(withoutMarkers(text), tries); err == nil && t.doubt == nil {
+		return t, nil
+	}
 	return headless(text, tries)
+}
+
+// rejoinSuffixes undoes the split at the comma of "Martin King, Jr.", in rows that have more than width cells.
+func rejoinSuffixes(text string, rows []row, width int) {
+	lines := strings.Split(text, "\n")
+	for n := range rows {
+		r := &rows[n]
+		for i := 1; i < len(r.cells) && len(r.cells) > width; i++ {
+			if !personname.IsSuffix(r.cells[i]) || !strings.Contains(lines[r.line-1], ", "+r.cells[i]) {
+				continue
+			}
+			joined := r.cells[i-1] + ", " + r.cells[i]
+			if initials := i == 1 && personname.FirstLast(joined) != joined; !initials {
+				r.cells = slices.Replace(r.cells, i-1, i+1, joined)
+				i--
+			}
+		}
+	}
 }
 
 // headed takes the row that names most columns for the header, and tells its width.
@@ -80,6 +108,9 @@ func headless(text string, tries []rune) (*table, error) {
 	if t.rows = t.all; len(t.rows) == 0 {
 		return nil, errors.New("the file contains separators but no names")
 	}
+	if used == ',' {
+		rejoinSuffixes(text, t.rows, 1)
+	}
 	first := t.rows[0]
 	switch {
 	case slices.ContainsFunc(first.cells, func(cell string) bool { return headers[plain(cell)] != "" && !isAddress(cell) }):
@@ -99,7 +130,10 @@ func lastNamesFirst(text string, rows []row) bool {
 	return strings.Count(text, ",") == strings.Count(text, ", ") &&
 		!strings.ContainsFunc(text, func(r rune) bool { return r == '@' || unicode.IsDigit(r) }) &&
 		!slices.ContainsFunc(rows, func(r row) bool { return len(r.cells) > 2 }) &&
-		slices.ContainsFunc(rows, func(r row) bool { return r.cell(1) != "" && !strings.Contains(r.cells[0], " ") })
+		slices.ContainsFunc(rows, func(r row) bool {
+			last, _ := personname.CutSuffix(r.cells[0])
+			return r.cell(1) != "" && !strings.Contains(last, " ")
+		})
 }
 
 // namesAndAddresses finds one column of names, one of email addresses, or both.

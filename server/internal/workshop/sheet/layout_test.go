@@ -33,7 +33,7 @@ func TestIDsAddressesAndGroupsOfFiles(t *testing.T) {
 		"employees.csv":       two,
 		"meeting.csv":         two,
 		"addresses.txt":       "ada@example.org//ada@example.org; ben@example.org//ben@example.org",
-		"canvas.csv":          "Ada Example/0012//Sec 1; Sample, Jr., Ben/0013//Sec 2",
+		"canvas.csv":          "Ada Example/0012//Sec 1; Ben Sample, Jr./0013//Sec 2",
 	} {
 		data, err := os.ReadFile("testdata/" + file)
 		if got := entries(read(data)); err != nil || got != want {

@@ -79,15 +79,22 @@ func (t *table) roster() (*Roster, error) {
 // shortened is a long number as Excel shows and saves it.
 var shortened = regexp.MustCompile(`^\d([.,]\d+)?E\+\d+$`)
 
+// listedColumns can start the line of a numbered or bulleted list.
+var listedColumns = []string{fullName, lastFirst, Student, FirstName, LastName, EmailAddress}
+
 // entry reads a row. It is nil, with a note, for a row that is about nobody.
 func (t *table) entry(r row) (e *Entry, problem string) {
 	e = &Entry{Line: r.line, LMS: map[string]string{}}
 	for column, at := range t.columns {
-		if value := r.cell(at); value != "" && !t.isPlaceholder(column, value) {
+		value := r.cell(at)
+		if slices.Contains(listedColumns, column) {
+			value = withoutMarker(value)
+		}
+		if value != "" && !t.isPlaceholder(column, value) {
 			e.LMS[column] = value
 		}
 	}
-	e.Name = cmp.Or(e.LMS[fullName], personname.FirstLast(e.LMS[lastFirst]), personname.FirstLast(e.LMS[Student]), strings.TrimSpace(e.LMS[FirstName]+" "+e.LMS[LastName]))
+	e.Name = cmp.Or(e.LMS[fullName], personname.FirstLast(e.LMS[lastFirst]), personname.FirstLast(e.LMS[Student]), personname.Join(e.LMS[FirstName], e.LMS[LastName]))
 	if e.Group = e.LMS[group]; !t.has(group) && !isBlank(e.LMS[Section]) {
 		e.Group = e.LMS[Section]
 	}
