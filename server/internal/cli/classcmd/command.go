@@ -175,6 +175,6 @@ restore that file to undo the restore. The server deletes it after 30 days.`,
 	}
 	cmd.PersistentFlags().StringVar(&folder, "data", "", "`DIR` that contains the workshop database")
 	signIn := ltiCommands{with, publicURL}
-	cmd.AddCommand(link, backup, restore, add, moveCommand(database), signIn.command(), signIn.testSignIn())
+	cmd.AddCommand(link, allowCommand(with), backup, restore, add, moveCommand(database), signIn.command(), signIn.testSignIn())
 	return cmd
 }

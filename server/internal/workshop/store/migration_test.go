@@ -206,3 +206,21 @@ func TestEverySchemaIsUpgraded(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheOperatorsAccountsKeepALastingRightToCreate(t *testing.T) {
+	dir := t.TempDir()
+	content := sqliteFile(t, ReadFile(t, ReleasedDir, "../41589f08", sqldb.SqliteName), `
+		INSERT INTO instructors (id, name, password, created) VALUES
+			('linked', 'linked', 'hash', 1), ('invited', 'invited', 'hash', 1), ('lms', 'lms', '', 1), ('listed', 'listed', '', 1);
+		INSERT INTO account_identities VALUES ('lti:https://lms.test', 'a', 'lms', ''), ('lti:https://lms.test', 'b', 'linked', ''),
+			('https://id.test', 'c', 'listed', '');
+		INSERT INTO changes (id, workshop, made, who, what) VALUES
+			('a', 'w', 200, 'invited', 'invited joined as co-instructor'), ('b', 'w', 9000000, 'linked', 'linked joined as co-instructor')`)
+	NoError(t, os.WriteFile(filepath.Join(dir, sqldb.SqliteName), []byte(content), 0o600))
+	s := OpenStore(t, dir)
+	for account, want := range map[string]bool{"linked": true, "listed": true, "invited": false, "lms": false} {
+		if got, err := s.SignIn.MayCreateWorkshops(t.Context(), account); got != want || err != nil {
+			t.Errorf("%s may create workshops: %v, %v", account, got, err)
+		}
+	}
+}

@@ -41,6 +41,9 @@ func (s *Store) FollowStaffRole(ctx context.Context, tx *sql.Tx, workshopID, acc
 	case seat.Role == "":
 		what, err = name+" left the staff, following the LMS", removeStaff(tx, workshopID, account)
 	default:
+		if err := s.deleteEndedInvitations(tx, workshopID); err != nil {
+			return err
+		}
 		_, err = tx.Exec(`INSERT INTO staff (workshop, instructor, role, from_lms, expires) VALUES (?1, ?2, ?3, 1, ?4)
 			ON CONFLICT (workshop, instructor) DO UPDATE SET role = ?3, from_lms = 1, expires = ?4`,
 			workshopID, account, seat.Role, sqldb.MicrosOf(seat.Until))

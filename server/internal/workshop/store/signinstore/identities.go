@@ -18,7 +18,8 @@ func (s *Store) AccountOf(ctx context.Context, who workshop.Identity) (id string
 }
 
 // EnsureAccount returns an identity's staff account, and creates one without a password if there is none. The caller
-// must have checked that the person was invited or is allowed. mayCreate lets the account create workshops.
+// must have checked that the person was invited or is allowed. mayCreate is the operator's lasting permission to
+// create workshops.
 func (s *Store) EnsureAccount(ctx context.Context, who workshop.Identity, mayCreate bool) (id string, err error) {
 	err = s.db.TransactUsingReserve(ctx, sqldb.LockAccounts, func(tx *sql.Tx) error {
 		err := tx.QueryRow(AccountOfIdentity, who.Issuer, who.Subject).Scan(&id)

@@ -31,7 +31,7 @@ func (s *Store) StaffMembers(ctx context.Context, w *workshop.Workshop) ([]*Staf
 		`SELECT id, name, 'owner', 0, 0 FROM instructors WHERE id = ?2
 		UNION ALL SELECT id, name, role, 0, expires FROM staff JOIN instructors ON id = instructor
 			WHERE workshop = ?1 AND `+records.Unexpired+`?3
-		UNION ALL SELECT id, name, role, expires, 0 FROM invitations WHERE workshop = ?1 AND expires > ?3
+		UNION ALL SELECT id, name, role, expires, 0 FROM invitations WHERE workshop = ?1 AND `+openInvitation("?3")+`
 		ORDER BY 4, 3 DESC, 2`, w.ID, w.Instructor, s.db.Micros())
 }
 
@@ -54,7 +54,7 @@ func (s *Store) InviteStaff(ctx context.Context, w *workshop.Workshop, name, rol
 		}
 		err = sqldb.CheckCount(tx, maxStaff, workshop.Invalid("a workshop can have at most %d staff members and invitations", maxStaff),
 			`SELECT (SELECT count(*) FROM staff WHERE workshop = ?1) + count(*)
-			FROM invitations WHERE workshop = ?1 AND expires > ?2`, w.ID, s.db.Micros())
+			FROM invitations WHERE workshop = ?1 AND `+openInvitation("?2"), w.ID, s.db.Micros())
 		if err != nil {
 			return err
 		}
@@ -62,29 +62,42 @@ func (s *Store) InviteStaff(ctx context.Context, w *workshop.Workshop, name, rol
 	})
 }
 
-// Invitation is an invitation to join a workshop's staff. Owner is an account's ID.
-type Invitation struct{ ID, Workshop, Title, Owner, Name, Role string }
+// Invitation is an invitation to join a workshop's staff. Owner and Inviter are IDs of accounts.
+type Invitation struct{ ID, Workshop, Title, Owner, Name, Role, Inviter string }
 
-// Invitation finds an invitation by its secret. It returns [workshop.ErrNone] once that is used or has expired.
+// openInvitation is the condition that an invitation has not expired, and that its author could still issue it. A role
+// from an LMS expires without any write, so this has to be checked on reading.
+func openInvitation(now string) string {
+	return `invitations.expires > ` + now + ` AND (inviter = (SELECT instructor FROM workshops WHERE id = invitations.workshop)
+		OR EXISTS (SELECT 1 FROM staff WHERE staff.workshop = invitations.workshop AND staff.instructor = inviter
+			AND staff.role = 'co-instructor' AND ` + records.Unexpired + now + `))`
+}
+
+// deleteEndedInvitations must precede every change of a role, or an invitation would return with its author's role.
+func (s *Store) deleteEndedInvitations(tx *sql.Tx, workshopID string) error {
+	_, err := tx.Exec("DELETE FROM invitations WHERE workshop = ?1 AND NOT ("+openInvitation("?2")+")", workshopID, s.db.Micros())
+	return err
+}
+
+// Invitation finds an invitation by its secret. It returns [workshop.ErrNone] once that is used or has ended.
 func (s *Store) Invitation(ctx context.Context, word string) (*Invitation, error) {
 	return sqldb.First(sqldb.SelectAll(ctx, s.db.Read, func(i *Invitation) []any {
-		return []any{&i.ID, &i.Workshop, &i.Title, &i.Owner, &i.Name, &i.Role}
-	}, `SELECT i.id, workshop, title, instructor, name, role FROM invitations AS i JOIN workshops ON workshops.id = workshop
-		WHERE hash = ? AND expires > ?`, workshop.Hash(word), s.db.Micros()))
+		return []any{&i.ID, &i.Workshop, &i.Title, &i.Owner, &i.Name, &i.Role, &i.Inviter}
+	}, `SELECT invitations.id, workshop, title, instructor, name, role, inviter FROM invitations JOIN workshops ON workshops.id = workshop
+		WHERE hash = ?1 AND `+openInvitation("?2"), workshop.Hash(word), s.db.Micros()))
 }
 
 // Account is a staff account.
 type Account struct {
-	ID, Name  string
-	Display   string // the name that learners see, or "" for Name
-	Assistant bool   // has only been invited as an assistant, and cannot create workshops
-	password  string // the hash, for an account that is not stored yet
+	ID, Name string
+	Display  string // the name that learners see, or "" for Name
+	password string // the hash, for an account that is not stored yet
 }
 
 // Account returns a staff account, or [workshop.ErrNone].
 func (s *Store) Account(ctx context.Context, id string) (*Account, error) {
-	return sqldb.First(sqldb.SelectAll(ctx, s.db.Read, func(a *Account) []any { return []any{&a.ID, &a.Name, &a.Display, &a.Assistant} },
-		"SELECT id, name, display_name, assistant FROM instructors WHERE id = ?", id))
+	return sqldb.First(sqldb.SelectAll(ctx, s.db.Read, func(a *Account) []any { return []any{&a.ID, &a.Name, &a.Display} },
+		"SELECT id, name, display_name FROM instructors WHERE id = ?", id))
 }
 
 // AccountFor returns the account with these credentials, or else a new one for AcceptInvitation to store.
@@ -109,7 +122,13 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 	if a.ID == i.Owner {
 		return workshop.Invalid("you own this workshop. Send the link to the person that you invited")
 	}
+	if a.ID == i.Inviter { // it would turn a role that the LMS can end into a lasting one
+		return workshop.Invalid("you cannot accept your own invitation. Send the link to the person that you invited")
+	}
 	return s.db.TransactUsingReserve(ctx, sqldb.LockAccounts.And(sqldb.LockWorkshop(i.Workshop)), func(tx *sql.Tx) error {
+		if err := s.deleteEndedInvitations(tx, i.Workshop); err != nil {
+			return err
+		}
 		if err := tx.QueryRow("DELETE FROM invitations WHERE id = ? RETURNING id", i.ID).Scan(new(string)); err != nil {
 			return sqldb.TranslateNoRows(err)
 		}
@@ -120,11 +139,6 @@ func (s *Store) AcceptInvitation(ctx context.Context, i *Invitation, a *Account)
 			_, err := tx.Exec("INSERT INTO instructors (id, name, password, created, assistant) VALUES (?, ?, ?, ?, 1)",
 				a.ID, a.Name, a.password, s.db.Micros())
 			if err != nil {
-				return err
-			}
-		}
-		if workshop.StaffRoles[i.Role] == workshop.RoleInstructor {
-			if _, err := tx.Exec("UPDATE instructors SET assistant = 0 WHERE id = ?", a.ID); err != nil {
 				return err
 			}
 		}

@@ -205,26 +205,33 @@ func (c *Call) serve(may workshop.Role, handler func(*Call) error) (err error) {
 	return handler(c)
 }
 
-// authorizeStaff checks the role in the route's workshop, which it loads, or else the account's role.
+// authorizeStaff checks the role in the route's workshop, which it loads. Outside a workshop, an instructor is whoever
+// can create one.
 func (c *Call) authorizeStaff(needed workshop.Role) (err error) {
-	has := workshop.RoleInstructor
-	if id := c.Param("id"); id != "" {
-		if c.Workshop, err = c.Store.Workshops.Workshop(c.Ctx(), c.Who.Instructor, id); err != nil {
-			return err
-		}
-		has = c.Workshop.Role
-	} else if a, err := c.Store.SignIn.Account(c.Ctx(), c.Who.Instructor); err != nil {
-		return err
-	} else if a.Assistant {
-		has = workshop.RoleAssistant
-	}
-	switch {
-	case has >= needed:
+	id := c.Param("id")
+	if id == "" && needed == workshop.RoleAssistant {
 		return nil
+	} else if id == "" {
+		return c.AuthorizeCreation()
+	}
+	c.Workshop, err = c.Store.Workshops.Workshop(c.Ctx(), c.Who.Instructor, id)
+	switch {
+	case err != nil || c.Workshop.Role >= needed:
+		return err
 	case needed == workshop.RoleOwner:
 		return echo.NewHTTPError(http.StatusForbidden, "Only the workshop's owner can do this.")
 	}
 	return echo.NewHTTPError(http.StatusForbidden, "Assistants cannot do this. Ask an instructor.")
+}
+
+// AuthorizeCreation refuses an account that cannot create workshops.
+func (c *Call) AuthorizeCreation() error {
+	may, err := c.Store.SignIn.MayCreateWorkshops(c.Ctx(), c.Who.Instructor)
+	if err != nil || may {
+		return err
+	}
+	return echo.NewHTTPError(http.StatusForbidden, "Your account cannot create workshops. If you teach a course in an LMS, "+
+		"open this tool from that course. Otherwise, ask the administrator.")
 }
 
 func (c *Call) Ctx() context.Context { return c.Request().Context() }

@@ -149,7 +149,7 @@ func ChooseAccount(c *handler.Call) error {
 	switch choice := c.FormValue("account"); {
 	case s.account != "" || s.designs():
 	case choice == "new":
-		_, err = c.Store.SignIn.EnsureAccount(c.Ctx(), s.identity(), s.instructs())
+		_, err = c.Store.SignIn.EnsureAccount(c.Ctx(), s.identity(), false)
 	case choice == "password":
 		if s.account, err = signinweb.CheckPassword(c); err == nil {
 			err = c.Store.SignIn.LinkAccount(c.Ctx(), s.account, s.identity())

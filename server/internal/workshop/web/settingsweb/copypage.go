@@ -13,6 +13,9 @@ import (
 )
 
 func CopyWorkshop(c *handler.Call) error {
+	if err := c.AuthorizeCreation(); err != nil {
+		return err
+	}
 	w, err := DraftCopy(c, c.Workshop)
 	if err == nil {
 		w, err = c.Store.Workshops.CreateWorkshop(c.Ctx(), w)

@@ -31,10 +31,14 @@ func renderSettings(c *handler.Call, status int, rules workshop.Rules, problem e
 	if err != nil {
 		return err
 	}
+	mayCreate, err := c.Store.SignIn.MayCreateWorkshops(c.Ctx(), c.Who.Instructor)
+	if err != nil {
+		return err
+	}
 	rules.ExamMinutes = cmp.Or(rules.ExamMinutes, c.ExamMinutes)
 	return c.RenderInWorkshop(status, "settings", handler.View{
 		"Rules": rules, "Problem": problem, "Changes": changes[:min(len(changes), recentChanges)], "Taking": taking,
-		"Version": settingsVersion(c),
+		"Version": settingsVersion(c), "MayCreate": mayCreate,
 	})
 }
 

@@ -26,6 +26,9 @@ func ShowHome(c *handler.Call) error {
 	if data["Account"], err = c.Store.SignIn.Account(c.Ctx(), c.Who.Instructor); err != nil {
 		return err
 	}
+	if data["MayCreate"], err = c.Store.SignIn.MayCreateWorkshops(c.Ctx(), c.Who.Instructor); err != nil {
+		return err
+	}
 	if data["Identities"], err = c.Store.SignIn.LinkedIdentities(c.Ctx(), c.Who.Instructor); err != nil {
 		return err
 	}

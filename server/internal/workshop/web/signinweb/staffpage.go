@@ -45,7 +45,7 @@ func RemoveStaff(c *handler.Call) error {
 	case c.WantsConfirmation():
 		return c.Confirm(handler.Question{
 			Title: "Remove " + members[i].Name + " from the staff?", Yes: "Remove", Cancel: "/staff",
-			Text: "They lose access to this workshop immediately, and their API tokens are revoked. " +
+			Text: "They lose access to this workshop immediately, and their API tokens and open invitations are revoked. " +
 				"Their changes stay, and you can invite them again.",
 		})
 	}

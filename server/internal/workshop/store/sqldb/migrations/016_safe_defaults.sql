@@ -22,3 +22,12 @@ CREATE TABLE learner_devices (
 ALTER TABLE pending_erasures ADD COLUMN workshop TEXT NOT NULL DEFAULT ''; -- '': only the database file is left to rewrite
 ALTER TABLE pending_erasures ADD COLUMN entry TEXT NOT NULL DEFAULT '';    -- '': the whole workshop
 ALTER TABLE pending_erasures ADD COLUMN name_hash TEXT NOT NULL DEFAULT '';
+
+-- instructors.assistant is now 0 only if the operator lets the account create workshops. Every other account can do so
+-- while it has a role that allows it. An LMS made the first kind below, and an invitation the second: its history
+-- entry is as old as the account.
+UPDATE instructors SET assistant = 1 WHERE password = ''
+    AND NOT EXISTS (SELECT 1 FROM account_identities WHERE instructor = instructors.id AND issuer NOT LIKE 'lti:%');
+UPDATE instructors SET assistant = 1 WHERE id IN (
+    SELECT who FROM changes JOIN instructors AS account ON account.id = who
+    WHERE what LIKE '% joined as %' AND made - account.created BETWEEN 0 AND 1000000);
