@@ -168,7 +168,7 @@ restore that file to undo the restore. The server deletes it after 30 days.`,
 			fmt.Fprintln(cmd.ErrOrStderr(), "restored", args[0])
 			if before != "" {
 				fmt.Fprintln(cmd.OutOrStdout(), "previous database:", before)
-				fmt.Fprintf(cmd.ErrOrStderr(), "The server deletes it after %d days.\n", sqldb.CopyDays)
+				fmt.Fprintf(cmd.ErrOrStderr(), "The server deletes the previous database after %d days.\n", sqldb.CopyDays)
 			}
 			return nil
 		},
