@@ -170,6 +170,9 @@ paths:
     parameters: [{ $ref: "#/components/parameters/Exercise" }]
     post:
       summary: View a solution
+      description: >-
+        By default, an exercise's solution is available once the learner has passed it or it is due. Work that arrives after
+        the view loses `solutionCost` percent of its points.
       operationId: solution
       tags: [workshops]
       security: [{ session: [] }]
@@ -769,6 +772,8 @@ components:
               report: { type: string, description: "The address of an exam task's report, once the learner may see it." }
               setAside: { type: boolean, description: "While results are withheld: a run of this sealed task waits for staff." }
               late: { type: boolean, description: The points would be higher if all work had been on time. }
+              solutionWithheld: { type: boolean, description: The solution is not available until the learner has passed or it is due. }
+              solutionDue: { type: string, format: date-time, description: "When a withheld solution becomes available without a pass, if ever." }
               queue:
                 description: Present while a submitted run waits for its result, unless results are withheld or the run is postponed.
                 type: object
@@ -815,10 +820,9 @@ components:
         sha256: { $ref: "#/components/schemas/SHA256", description: "The hash of `spec`." }
         spec: { type: object, additionalProperties: true, description: The compiled exercise. }
         task: { type: string, description: "The task, in HTML." }
-        explain: { type: string, description: "The explanation, in HTML. If solutions are closed, it is empty until the exercise is passed." }
-        solution: { type: string, description: Missing if solutions are closed or have a cost. }
+        explain: { type: string, description: "The explanation, in HTML. If solutions are turned off, it is empty until the exercise is passed." }
         hints: { type: boolean }
-        solutions: { type: boolean }
+        solutions: { type: boolean, description: "The learner may view the solution now, with `/api/v1/class/solutions/{exercise}`." }
         variants:
           type: array
           description: Only for a runbook, whose script must work in all of them.
@@ -911,6 +915,7 @@ components:
                     points: { type: [number, "null"], description: Null if there is no grade. }
                     state: { enum: [none, open, waiting, passed] }
                     reason: { type: string, description: The reason for a manual override. }
+                    afterSolution: { type: boolean, description: Present if the points are from work that followed a view of the solution. }
               total: { type: number }
               group: { type: string }
               subtotals: { type: array, items: { type: number }, description: "In the same order as `parts`." }

@@ -167,11 +167,12 @@ func (p *Policy) Score(run Run) Score {
 	return s
 }
 
-// SameTerms reports whether a run would be worth the same if it arrived at another time, also after reopening.
+// SameTerms reports whether a run would be worth the same if it arrived at another time, also after reopening, and would
+// be on the same side of a viewed solution.
 func (p *Policy) SameTerms(run Run, other time.Time) bool {
 	x, y := p.Score(run), p.Score(Run{Received: other, Entry: run.Entry, Attempt: run.Attempt})
 	return p.Late(run.Received) == p.Late(other) && x.Missed == y.Missed && x.Decision == y.Decision &&
-		x.HelpCost == y.HelpCost
+		x.HelpCost == y.HelpCost && x.Solution == y.Solution
 }
 
 // Round rounds a sum of points to hundredths, the precision of every grade.

@@ -193,6 +193,7 @@ func (p *Policies) gradeOnOtherTasks(l *Learner, all Standings, replaced map[str
 func (st *Standing) setCorrected(points float64, by ...*Correction) {
 	st.Points = points
 	st.Credited = true
+	st.AfterSolution = false
 	st.Corrected = Corrections(by).reasons()
 	st.Late, st.Unfinished, st.HelpCost, st.Flagged = false, false, 0, nil
 	if st.Held != nil && (by[0].Kind == LeaveOut || st.Held.Score.OnTime <= points) {

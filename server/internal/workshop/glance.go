@@ -15,7 +15,7 @@ const (
 // Glance is a cell of the board: how somebody is doing with an exercise.
 type Glance struct {
 	*Standing
-	Is          string // passed, waiting, review, saved, working, stuck, away, begun or none
+	Is          string // passed, waiting, review, solution, saved, working, stuck, away, begun or none
 	Step, Steps int
 	Hints       int
 	Begun       int           // how often
@@ -34,12 +34,14 @@ func glance(now time.Time, e *Edition, st *Standing, work *Work, begun int, late
 		g.Step, g.Hints, g.Since = min(work.Passed, g.Steps), max(work.Hints, st.Hints), now.Sub(work.Moved)
 	}
 	switch {
-	case st.Passed || st.Read:
+	case st.Earned || st.Read:
 		g.Is = "passed"
 	case st.Waiting > 0:
 		g.Is = "waiting"
 	case st.NeedsReview():
 		g.Is = "review"
+	case st.Forfeited || work != nil && work.Revealed: // its steps would look like progress, but earn nothing
+		g.Is = "solution"
 	case work == nil && (st.Draft || st.Tries > 0), work != nil && IsLesson(e.ID):
 		g.Is = "saved"
 	case work == nil:

@@ -29,7 +29,7 @@ func TestGlance(t *testing.T) {
 		{"gone", nil, at(0, 30, 4), true, "away", ""},
 		{"at another exercise", nil, at(9, 30, 9), false, "begun", ""},
 		{"handed in", &Standing{Waiting: 1}, at(9, 30, 9), true, "waiting", ""},
-		{"passed", &Standing{Passed: true, Waiting: 1}, at(9, 30, 9), true, "passed", ""},
+		{"passed", &Standing{Earned: true, Waiting: 1}, at(9, 30, 9), true, "passed", ""},
 	} {
 		if g := glance(now, e, c.standing, c.work, 1, c.latest); g.Is != c.is || g.Why != c.why {
 			t.Errorf("%s: %s (%s), expected %s (%s)", c.name, g.Is, g.Why, c.is, c.why)

@@ -67,6 +67,7 @@ func (b *Gradebook) Sheet() (*sheet.Book, error) {
 		for _, cell := range row.Cells {
 			one.Cells = append(one.Cells, sheet.Cell{
 				Points: cell.Points, Graded: cell.Graded(), State: cell.State(), Reason: cell.staffReason(),
+				AfterSolution: cell.AfterSolution,
 			})
 		}
 		out.Rows = append(out.Rows, one)

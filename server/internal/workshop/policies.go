@@ -74,6 +74,7 @@ func (p *Policies) InitialStandings() Standings {
 		st := all.Of(key.learner, key.item)
 		_, st.Solution = opened[SolutionHelp]
 		st.Hints = len(opened) - bit(st.Solution)
+		st.Forfeited = st.Solution && p.workshop.SolutionCost == 100 && !p.items[key.item].Sealed()
 	}
 	return all
 }

@@ -45,6 +45,10 @@ type Standing struct {
 	Draft      bool // a runbook has a draft, or a lesson was opened
 	Read       bool // a lesson was read to its end
 
+	AfterSolution bool // Points are those of a run that followed a view of the solution
+	Forfeited     bool // the solution was viewed, and costs all points of later work
+	Earned        bool // a run has passed that is not such work
+
 	// Held is the best run that does not count, if accepting it would raise the grade. Undecided runs come first.
 	Held *Submission
 	// Flagged is the best run, if it has work that may have been done during a pause and staff have not decided on it.
@@ -110,6 +114,7 @@ func (st *Standing) Add(run Submission) {
 			st.HelpCost, st.Unfinished = score.HelpCost, run.Unfinished && !run.Passed
 			st.Attempt, st.Corrected = run.Attempt, run.correctedBy()
 			st.Recounted = run.recounted()
+			st.AfterSolution = score.Solution
 			if st.Flagged = nil; run.Role == FlaggedRun && score.Decision == scoring.Undecided {
 				st.Flagged = new(run)
 			}
@@ -118,6 +123,7 @@ func (st *Standing) Add(run Submission) {
 		st.onTime = max(st.onTime, score.OnTime)
 		st.Late = st.Points < st.onTime
 		st.Passed, st.Refusal = st.Passed || run.Passed, ""
+		st.Earned = st.Earned || run.Passed && !(score.Solution && st.Forfeited)
 	}
 	st.Held = nil
 	for _, held := range st.held {
@@ -147,6 +153,7 @@ func (st *Standing) Override(m Mark) {
 		st.Calculated = st.Points
 		st.Points, st.Reason, st.Late, st.Held, st.Flagged = m.Value(), m.Reason, false, nil, nil
 		st.Corrected = ""
+		st.AfterSolution = false
 	}
 }
 
@@ -224,6 +231,7 @@ func (st *Standing) Summary(most int, started bool) string {
 	say(st.Corrected != "", "Corrected by staff: "+st.Corrected)
 	say(st.Flagged != nil, "Flagged, because some of the work may have been done while the exam was stopped")
 	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))
+	say(st.Forfeited && st.Points < float64(most), "Work after viewing the solution earns no points")
 	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")
 	say(st.Failed, "A run is saved but could not be verified. Staff can retry it")
 	if st.Held != nil && st.Held.Role == FlaggedRun && st.Held.Score.Missed == "" {

@@ -29,6 +29,8 @@ type Work struct {
 
 	Attempt string // the exam attempt, if any
 	Joined  int    // how many of its inputs have joined the main run of a sealed task; see [TaskRuns]
+
+	Revealed bool // it plays the solution, so its steps earn nothing
 }
 
 // News is what a browser says of a run.

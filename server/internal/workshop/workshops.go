@@ -22,6 +22,7 @@ type Rules struct {
 	Opens, Due, Closes time.Time // zero: there is no such time
 	Late               int       // percent of its points that a run gets after Due
 	Hints, Solutions   bool      // may be opened
+	WithholdSolutions  bool      // until the learner has passed, or their work is due; see [Workshop.WithholdsSolution]
 
 	PartialCredit          bool // unfinished runs earn points
 	HintCost, SolutionCost int  // percent of the earned points
@@ -70,6 +71,7 @@ type SwitchSetting struct {
 func (r *Rules) Switches() []SwitchSetting {
 	return []SwitchSetting{
 		{"partial", "partial credit", &r.PartialCredit},
+		{"withhold-solutions", "withholding of solutions", &r.WithholdSolutions},
 		{"roster-only", "admitting only people on the roster", &r.RosterOnly},
 		{"approve-erasure", "approval of erasures", &r.ApproveErasure},
 		{"withhold-exam", "withholding of exam results", &r.WithholdExam},

@@ -40,14 +40,8 @@ test("the site works offline while solutions are closed, and gets them when they
   await instructor.locator('input[name="task"][value="put-and-get"]').check();
   await instructor.locator('input[name="task"][value="kill-the-leader"]').check();
   await instructor.locator('input[name="title"]').fill("Closed solutions");
-  const setSolutions = async (open: boolean): Promise<void> => {
-    await instructor.locator('input[name="solutions"]').evaluate((box: HTMLInputElement, checked) => {
-      box.checked = checked;
-      box.form?.requestSubmit();
-    }, open);
-    await waitUntil("the change to apply", async () => (await serverStatus()) === (open ? 200 : 403));
-  };
-  await setSolutions(false);
+  await instructor.locator('input[name="title"]').press("Enter");
+  await waitUntil("the solutions to close", async () => (await serverStatus()) === 403);
 
   await page.goto(`${origin}/licenses/`);
   await visit.offlineReady();
@@ -57,7 +51,9 @@ test("the site works offline while solutions are closed, and gets them when they
 
   await instructor.locator(`a[href$="/settings"]`).first().click();
   await instructor.waitForURL("**/settings");
-  await setSolutions(true);
+  await instructor.getByRole("button", { name: "Close now" }).click();
+  await instructor.getByRole("button", { name: "Close the workshop" }).click();
+  await waitUntil("the solutions to open", async () => (await serverStatus()) === 200);
   assert.equal(await status(solution), 200);
 
   // Only that one file was fetched again. Everything else is as it was cached while solutions were closed.

@@ -44,11 +44,13 @@ type Cell struct {
 	Points        float64
 	Graded        bool   // otherwise there is no mark, which is not a mark of 0
 	State, Reason string // how it stands, and why a mark was changed by hand
+	AfterSolution bool   // the points are from work that followed a view of the solution
 }
 
 // CSV writes names, marks and totals for a spreadsheet: with a byte order mark, by which
 // Excel knows UTF-8. [Read] gives the same names.
 func (b *Book) CSV(w io.Writer) error {
+	solutions := b.solutionColumn()
 	lines := [][]string{slices.Concat([]string{"Name"}, b.headings(), summaryHeadings, rosterHeadings, b.partHeadings())}
 	for _, r := range b.Rows {
 		lines = append(lines, slices.Concat([]string{quote(r.Name)}, r.marks(""), r.summary(), r.roster(), b.partCells(r)))
@@ -58,6 +60,10 @@ func (b *Book) CSV(w io.Writer) error {
 		for i, r := range b.Rows {
 			lines[i+1] = append(lines[i+1], r.Enrollment)
 		}
+	}
+	lines[0] = append(lines[0], solutions.heading(afterSolution)...)
+	for i, r := range b.Rows {
+		lines[i+1] = append(lines[i+1], solutions.cell(r)...)
 	}
 	return safecsv.Write(w, safecsv.Excel, lines...)
 }

@@ -46,13 +46,17 @@ func (b *Book) Canvas(w io.Writer) error {
 		possible = append(possible, strconv.Itoa(e.Most))
 	}
 	possible = append(possible, slices.Repeat([]string{"(read only)"}, len(canvasIgnored))...)
-	lines := [][]string{slices.Concat(columns, b.headings(), canvasIgnored), possible}
+	solutions := b.solutionColumn()
+	lines := [][]string{
+		slices.Concat(columns, b.headings(), canvasIgnored, solutions.heading(afterSolution+" (not a Final Grade)")),
+		slices.Concat(possible, solutions.heading("(read only)")),
+	}
 	for _, r := range b.Rows {
 		line := []string{quote(cmp.Or(r.LMS[Student], r.Name))}
 		for _, column := range columns[1:] {
 			line = append(line, Clean(r.LMS[column]))
 		}
-		lines = append(lines, slices.Concat(line, r.marks(""), r.summary(), r.roster()))
+		lines = append(lines, slices.Concat(line, r.marks(""), r.summary(), r.roster(), solutions.cell(r)))
 	}
 	return safecsv.Write(w, safecsv.Excel, lines...)
 }

@@ -46,6 +46,8 @@ type (
 		Points   *float64 `json:"points"`           // null: there is no mark
 		State    string   `json:"state,omitempty"`  // how it stands
 		Reason   string   `json:"reason,omitempty"` // why it was changed by hand
+
+		AfterSolution bool `json:"afterSolution,omitempty"`
 	}
 )
 
@@ -65,7 +67,7 @@ func (b *Book) JSON(w io.Writer) error {
 			row.Weighted = &r.Weighted
 		}
 		for i, c := range r.Cells {
-			cell := jsonCell{Exercise: b.Exercises[i].ID, State: c.State, Reason: c.Reason}
+			cell := jsonCell{Exercise: b.Exercises[i].ID, State: c.State, Reason: c.Reason, AfterSolution: c.AfterSolution}
 			if c.Graded {
 				cell.Points = &c.Points
 			}

@@ -29,7 +29,10 @@ func (b *Book) Moodle(w io.Writer) (without []Row, err error) {
 			by, most = column, n
 		}
 	}
-	lines := [][]string{slices.Concat([]string{FirstName, LastName, by}, b.headings(), summaryHeadings, b.partHeadings())}
+	solutions := b.solutionColumn()
+	lines := [][]string{slices.Concat(
+		[]string{FirstName, LastName, by}, b.headings(), summaryHeadings, b.partHeadings(), solutions.heading(afterSolution),
+	)}
 	for _, r := range b.Rows {
 		id := r.moodle(by)
 		if id == "" {
@@ -41,7 +44,7 @@ func (b *Book) Moodle(w io.Writer) (without []Row, err error) {
 			first = r.Name
 		}
 		person := []string{quote(first), quote(last), Clean(id)}
-		lines = append(lines, slices.Concat(person, r.marks("-"), r.summary(), b.partCells(r))) // "-": no grade
+		lines = append(lines, slices.Concat(person, r.marks("-"), r.summary(), b.partCells(r), solutions.cell(r))) // "-": no grade
 	}
 	return without, safecsv.Write(w, safecsv.Excel, lines...)
 }

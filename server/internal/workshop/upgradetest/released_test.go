@@ -85,9 +85,10 @@ func (b *browser) expect(path string, texts ...string) string {
 	return body
 }
 
-// extends reports whether an export is a released one, plus learner IDs and columns at the end.
+// extends reports whether an export is a released one, plus learner IDs, marks of viewed solutions and columns at the end.
 func extends(got, released string) bool {
 	got = regexp.MustCompile(`"id": "[a-z0-9]{16}",\s+"name"`).ReplaceAllString(got, `"name"`)
+	got = regexp.MustCompile(`,\s+"afterSolution": true`).ReplaceAllString(got, "")
 	return slices.EqualFunc(strings.Split(got, "\r\n"), strings.Split(released, "\r\n"), func(line, old string) bool {
 		return line == old || strings.HasPrefix(line, old+",")
 	})

@@ -197,7 +197,8 @@ func TestWithheldResults(t *testing.T) {
 
 	c.ReleaseExam()
 	c.Staff("/settings", examSettings) // a request that omits the setting
-	ExpectText(t, seen(ana), "Passed and verified: 6 of 6", "etcdctl put", "Weighted total: 50%")
+	ExpectText(t, seen(ana), "Passed and verified: 6 of 6", "Weighted total: 50%")
+	ExpectText(t, ana.Do(200, "POST /api/v1/class/solutions/"+ExamTask, "{}"), "etcdctl put")
 	c.Staff("/exam/results", "withhold=1")
 	ExpectNoText(t, seen(ana), "6 of 6", "etcdctl put")
 }

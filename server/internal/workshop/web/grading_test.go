@@ -28,7 +28,7 @@ func TestPartialCreditIsASetting(t *testing.T) {
 
 func TestHelpCostsAcrossRestarts(t *testing.T) {
 	const hint = `{"type":"hint","step":"one"}`
-	c := NewCourse(t, "hints=1&solutions=1&hint-cost=10&solution-cost=50&task="+ExerciseA+"&task="+ExerciseB)
+	c := NewCourse(t, "hints=1&solutions=1&withhold-solutions=0&hint-cost=10&solution-cost=50&task="+ExerciseA+"&task="+ExerciseB)
 	ana := c.NewClient().Join("Ana")
 	ana.Save(ana.Save(ana.Start(ExerciseA).Enter(hint)).Enter(hint))
 	ana.Submit(ana.Start(ExerciseA).Enter(hint).Commands(6)) // the first hint again

@@ -14,7 +14,7 @@ import (
 )
 
 func TestLearnersGetDifferentIncidents(t *testing.T) {
-	c := NewCourse(t, "solutions=1&task="+IncidentItem)
+	c := NewCourse(t, freeSolutions+"&task="+IncidentItem)
 	causes, variants := map[string]bool{}, map[string]bool{}
 	var neighbor *Client
 	for i := range 6 {
@@ -25,6 +25,7 @@ func TestLearnersGetDifferentIncidents(t *testing.T) {
 			Task, Solution string
 		}
 		NoError(t, json.Unmarshal([]byte(body), &got))
+		NoError(t, json.Unmarshal([]byte(learner.Do(200, "POST /api/v1/class/solutions/"+IncidentItem, "{}")), &got))
 		causes[got.Task], variants[got.Solution] = true, true
 		if len(causes) != min(i+1, 3) || len(variants) != i+1 || exercises.IncidentLevel(got.Seed) != IncidentItem {
 			t.Fatalf("learner %d got %+v; dealt so far: %v, %v", i, got, causes, variants)

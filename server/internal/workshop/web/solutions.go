@@ -15,8 +15,8 @@ import (
 	"quorumlab/server/internal/workshop/web/handler"
 )
 
-// Closing keeps the solutions of exercises back, from everybody, while a workshop that has
-// them closed goes on. It stands before the site.
+// Closing removes from the public site the solutions of the exercises that a running workshop has. Its learners get them
+// through the API, which applies the workshop's rules and records each view.
 type Closing struct {
 	store *store.Store
 	next  http.Handler
@@ -98,7 +98,7 @@ func (c *Closing) servePack(w http.ResponseWriter, r *http.Request) {
 		handler.RespondUnavailable(w)
 	case len(closed) > 0:
 		w.Header().Set("Cache-Control", "no-store")
-		http.Error(w, "The solutions are not available while a workshop has closed some of them.", http.StatusForbidden)
+		http.Error(w, "The solutions are not available while a workshop uses some of them.", http.StatusForbidden)
 	default:
 		c.next.ServeHTTP(w, r)
 	}

@@ -15,8 +15,7 @@ import (
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
-// TestClosedSolutions: while a workshop has them closed, nobody gets a solution from this
-// server, by whatever address.
+// TestClosedSolutions: while a workshop runs, the public site has none of its solutions, at whatever address.
 func TestClosedSolutions(t *testing.T) {
 	var ahead atomic.Int64 // each reading of the clock expires the cache
 	later := func() time.Time {
@@ -64,11 +63,15 @@ func TestClosedSolutions(t *testing.T) {
 	if got := own(); strings.Contains(got, "etcdctl put a b") || strings.Contains(got, "Why.") || !strings.Contains(got, `"hints":false`) {
 		t.Errorf("Bob's own version: %s", got)
 	}
-	ada.SendForm("/class/w/"+id+"/settings", "title", "W", "solutions", "1", "hints", "1")
-	if got := ask("solution-kill-the-leader-0123456789.txt") + own(); !strings.Contains(got, "the secret") || !strings.Contains(got, "etcdctl put a b") {
-		t.Errorf("after it was opened: %s", got)
+	ada.SendForm("/class/w/"+id+"/settings", "title", "W", "solutions", "1", "withhold-solutions", "0", "solution-cost", "0")
+	if got := ask("solution-kill-the-leader-0123456789.txt"); strings.Contains(got, "secret") {
+		t.Errorf("an open solution can be viewed without a record: %s", got)
+	}
+	ada.SendForm("/class/w/"+id+"/closing")
+	if got := ask("solution-kill-the-leader-0123456789.txt"); !strings.Contains(got, "the secret") {
+		t.Errorf("after the workshop: %s", got)
 	}
 	if status, body := pack(); status != http.StatusOK {
-		t.Errorf("the pack after the solutions were opened: %d %s", status, body)
+		t.Errorf("the pack after the workshop: %d %s", status, body)
 	}
 }

@@ -7,11 +7,13 @@
 import type { Json } from "../../core/json.ts";
 import { parseRecording, type Recording } from "../../core/recording.ts";
 import { at } from "../site.ts";
+import { strings } from "../strings.ts";
 import { impatient, request } from "./api.ts";
 import { loadLabs } from "./labs.ts";
 import { member } from "./member.ts";
 import { flush, waiting } from "./outbox.ts";
 import { itemOf, status } from "./status.ts";
+import { formatTime } from "./times.ts";
 import { continues, toldOf } from "./told.ts";
 
 /** An exercise as it is for a learner. */
@@ -26,8 +28,6 @@ export interface Assigned {
   readonly explain: string;
   readonly hints: boolean;
   readonly solutions: boolean;
-  /** Absent if it is closed or has a cost. */
-  readonly solution?: string;
   /** Of a runbook: all variants, with the workshop's current checks. */
   readonly variants?: readonly { readonly sha256: string; readonly spec: Json }[];
 }
@@ -57,8 +57,19 @@ export function isAssigned(key: string): boolean {
 
 /** Returns what the learner may open in an exercise, and its cost in percent. */
 export function allowed(id: string): { hints: boolean; solutions: boolean; hintCost: number; solutionCost: number } {
-  const rules = itemOf(id) ? status.value : assignments.get(id);
-  return { hints: true, solutions: true, hintCost: 0, solutionCost: 0, ...rules };
+  const item = itemOf(id);
+  const given = item ? status.value : assignments.get(id);
+  const rules = { hints: true, solutions: true, hintCost: 0, solutionCost: 0, ...given };
+  return { ...rules, solutions: rules.solutions && !item?.solutionWithheld };
+}
+
+/** Says when the solution of an exercise becomes available. It is empty if it already is, or never will be. */
+export function solutionNote(id: string): string {
+  const item = itemOf(id);
+  if (!item?.solutionWithheld) {
+    return "";
+  }
+  return item.solutionDue ? strings.solutionAfterDue(formatTime(item.solutionDue)) : strings.solutionAfterPass;
 }
 
 /** assigned gives the learner's own exercise; null where the workshop has none, or the server does not answer. */
@@ -108,7 +119,8 @@ export function runToResume(key: string, local?: Recording): Promise<Elsewhere |
       return reply.body;
     }
     // After a crash, the browser's storage can be behind the server.
-    const ahead = recording.inputs.length > local.inputs.length && continues(toldOf(run, 0, local.inputs), recording.inputs);
+    const ahead =
+      recording.inputs.length > local.inputs.length && continues(toldOf(run, 0, local.inputs), recording.inputs);
     return ahead ? reply.body : null;
   });
   return local ? impatient(fetched, "unknown") : fetched;
@@ -116,7 +128,8 @@ export function runToResume(key: string, local?: Recording): Promise<Elsewhere |
 
 /** watched gives the run that an instructor has chosen in the gradebook: /lessons/NAME/?watch=WORKSHOP/RUN. Null on any other page, or if it does not arrive. */
 export async function watched(): Promise<Recording | null> {
-  const [, workshop, run] = /^([a-z0-9]+)\/([a-z0-9]+)$/.exec(new URLSearchParams(location.search).get("watch") ?? "") ?? [];
+  const [, workshop, run] =
+    /^([a-z0-9]+)\/([a-z0-9]+)$/.exec(new URLSearchParams(location.search).get("watch") ?? "") ?? [];
   if (workshop === undefined || run === undefined) {
     return null;
   }

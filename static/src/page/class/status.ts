@@ -24,6 +24,9 @@ export interface Item {
   readonly setAside?: boolean;
   /** Lateness has reduced its points. */
   readonly late?: boolean;
+  /** Its solution opens once the learner has passed, or at `solutionDue` if there is one. */
+  readonly solutionWithheld?: boolean;
+  readonly solutionDue?: string;
   /** While a submitted run waits for its result. */
   readonly queue?: { readonly text: string };
 }

@@ -9,9 +9,11 @@ const format = new Intl.DateTimeFormat(undefined, {
   timeZoneName: "short",
 });
 
+export const formatTime = (iso: string): string => format.format(new Date(iso));
+
 export function localizeTimes(root: ParentNode): void {
   for (const time of root.querySelectorAll<HTMLTimeElement>("time[datetime]")) {
-    time.textContent = format.format(new Date(time.dateTime));
+    time.textContent = formatTime(time.dateTime);
   }
 }
 

@@ -78,9 +78,8 @@ export async function ownOf(config: ExerciseConfig, who: string, anySeed: () => 
 
 /** solutionOf is the script that solves the exercise as it is for somebody. Rejects if it does not arrive. */
 export async function solutionOf(config: ExerciseConfig, who: string): Promise<string> {
-  const given = await assigned(config.id);
-  if (given !== null) {
-    return given.solution ?? viewSolution(config.id);
+  if ((await assigned(config.id)) !== null) {
+    return viewSolution(config.id);
   }
   const { variant } = await variantFor(config, who);
   if (variant !== null) {

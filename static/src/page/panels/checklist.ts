@@ -104,8 +104,9 @@ export class Checklist {
   /** Plays the solution in a fresh cluster, once the learner is sure. */
   async reveal(): Promise<void> {
     const { id } = this.exercise;
-    const cost = isAssigned(id) ? ` ${strings.solutionCost(allowed(id).solutionCost)}` : "";
-    const sure = await ask({ title: strings.revealTitle, text: strings.revealText + cost, yes: strings.revealYes });
+    const cost = isAssigned(id) ? strings.solutionCost(allowed(id).solutionCost) : strings.revealPractice;
+    const text = `${strings.revealText} ${cost}`;
+    const sure = await ask({ title: strings.revealTitle, text, yes: strings.revealYes });
     if (!sure) {
       return;
     }
@@ -149,7 +150,10 @@ export class Checklist {
 
   private async takeHint(step: string, number: number): Promise<boolean> {
     const { hintCost } = allowed(this.exercise.id);
-    if (hintCost > 0 && !(await ask({ title: strings.hintTitle, text: strings.hintCost(hintCost), yes: strings.hintYes }))) {
+    if (
+      hintCost > 0 &&
+      !(await ask({ title: strings.hintTitle, text: strings.hintCost(hintCost), yes: strings.hintYes }))
+    ) {
       return false;
     }
     this.hints.value = { ...this.hints.value, [step]: number };

@@ -1,7 +1,7 @@
 /** What follows an exercise's task: its goals with their hints, the earlier messages, and why the solution works. */
 
 import type { Feedback, StepView } from "../../core/state.ts";
-import { isAssigned } from "../class/room.ts";
+import { isAssigned, solutionNote } from "../class/room.ts";
 import { learner } from "../course/learner.ts";
 import { stopwatch, strings } from "../strings.ts";
 import { showEvidence } from "../why/evidence.ts";
@@ -70,7 +70,7 @@ const signs: Readonly<Partial<Record<StepView["state"], string>>> = {
   failed: "M5.2 5.2l5.6 5.6m0-5.6l-5.6 5.6",
 };
 
-/** The learner's best attempt, and whose version of the exercise this is. */
+/** The learner's best attempt, whose version of the exercise this is, and when its solution opens. */
 function Facts({ list }: { list: Checklist }) {
   const { id, variants, kind } = list.exercise;
   const best = list.progress.value.exercises[id];
@@ -80,6 +80,7 @@ function Facts({ list }: { list: Checklist }) {
     best?.passed && passed,
     personal && strings.yours(learner(), variants !== undefined),
     list.workshop !== null && !isAssigned(id) && strings.practiceOnly,
+    list.workshop !== null && kind !== "program" && solutionNote(id),
   ].filter(Boolean);
   return facts.length === 0 ? null : <p class="exercise-facts figure">{facts.join(" · ")}</p>;
 }

@@ -2,7 +2,7 @@
 
 import { h, render } from "preact";
 import { workStatus } from "../class/outbox.ts";
-import { allowed } from "../class/room.ts";
+import { allowed, solutionNote } from "../class/room.ts";
 import { copier } from "../copying.ts";
 import { element } from "../course/dialog.ts";
 import type { Checklist } from "../panels/checklist.ts";
@@ -87,6 +87,7 @@ function commandsFor(starterName: string, exercise: string): string {
 /** The button stays once the solution is shown, because it has the focus. */
 function Solution({ program }: { program: Program }) {
   const source = program.solution.value;
+  const note = solutionNote(program.exercise.id);
   return (
     <>
       {allowed(program.exercise.id).solutions && (
@@ -94,6 +95,7 @@ function Solution({ program }: { program: Program }) {
           {strings.showSolution}
         </button>
       )}
+      {note !== "" && <p class="exercise-facts">{note}</p>}
       {source !== "" && (
         <section class="prose program-solution" aria-label={text.solution}>
           <Source key={source} source={source} />

@@ -95,7 +95,6 @@ export class Program {
     if (await ask({ title: text.solutionTitle, text: text.solutionText + cost, yes: text.solutionYes })) {
       this.problem.value = "";
       try {
-        // No run will tell the workshop of this view, so the server is asked even if the solution is free.
         this.solution.value = await (this.assigned ? viewSolution(id) : fetchText(solution));
       } catch {
         this.problem.value = strings.solutionFailed;

@@ -73,9 +73,13 @@ export const workshop = {
   hintCost: (percent: number) => `Each new hint costs ${percent}% of the points that you earn in this exercise.`,
   hintYes: "Open the hint",
   solutionCost: (percent: number) =>
-    percent > 0
-      ? `It costs ${percent}% of the points that you earn in this exercise from now on.`
-      : "Workshop staff can see that you viewed it.",
+    percent === 100
+      ? "You keep the points that you have, but cannot earn any more in this exercise."
+      : percent > 0
+        ? `It costs ${percent}% of the points that you earn in this exercise from now on.`
+        : "Workshop staff can see that you viewed it.",
+  solutionAfterPass: "The solution is available once you pass.",
+  solutionAfterDue: (time: string) => `The solution is available once you pass, or after ${time}.`,
   examAttemptsLeft: (attempts: number) => `You have ${attempts} ${attempts === 1 ? "attempt" : "attempts"} left.`,
   examCutShort: (left: number, full: number) =>
     `The exam closes soon: you have only ${minutes(left)} instead of ${full}. The timer starts immediately.`,

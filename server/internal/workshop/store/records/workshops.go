@@ -18,13 +18,14 @@ func loadWorkshops(ctx context.Context, db sqldb.Querier, learners, where string
 	all, err := sqldb.SelectAll(ctx, db, func(w *workshop.Workshop) []any {
 		return []any{
 			&w.ID, &w.Instructor, &w.Title, &w.Code, &w.Lab, sqldb.TimeColumn(&w.Opens), sqldb.TimeColumn(&w.Due), &w.Late,
-			sqldb.TimeColumn(&w.Closes), &w.Hints, &w.Solutions, sqldb.TimeColumn(&w.Archived), sqldb.TimeColumn(&w.Created),
+			sqldb.TimeColumn(&w.Closes), &w.Hints, &w.Solutions, &w.WithholdSolutions,
+			sqldb.TimeColumn(&w.Archived), sqldb.TimeColumn(&w.Created),
 			&w.PartialCredit, &w.HintCost, &w.SolutionCost, &w.ExamMinutes, &w.ExamAttempts, sqldb.TimeColumn(&w.Closed),
 			&w.OpenedEarly, &w.Reopened, &w.Plan, &w.Revision, &w.RosterOnly, &w.ApproveErasure, &w.WithholdExam,
 			sqldb.TimeColumn(&w.ExamReleased), sqldb.TimeColumn(&w.ExamPaused), &w.Weight, &w.ExamWeight, &w.SignInOnly, &w.EmailDomain,
 			&w.CertificateScore, &w.Sealed, &w.ExamDraft, sqldb.TimeColumn(&w.ExamClosed), &w.Learners,
 		}
-	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, archived, created,
+	}, `SELECT id, instructor, title, code, lab, opens, due, late, closes, hints, solutions, withhold_solutions, archived, created,
 		partial_credit, hint_cost, solution_cost, exam_minutes, exam_attempts, closed, opened_early, reopened, plan,
 		revision, roster_only, approve_erasure, withhold_exam, exam_released, exam_paused, weight, exam_weight,
 		sign_in_only, email_domain, certificate_score, sealed, exam_undated, exam_closed, (`+learners+") FROM workshops "+where, args...)

@@ -5,7 +5,8 @@ import (
 	"strings"
 )
 
-// ClosedSolutions returns the exercises whose solutions a running workshop withholds, charges for or examines.
+// ClosedSolutions returns the exercises of running workshops, and of exams whose results are withheld. Even a workshop that
+// allows solutions needs the record of who viewed them, which the public site cannot keep.
 func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
 	closed := map[string]bool{}
 	err := s.db.Each(ctx, func(scan func(...any) error) error {
@@ -16,9 +17,8 @@ func (s *Store) ClosedSolutions(ctx context.Context) (map[string]bool, error) {
 		}
 		return err
 	}, `SELECT DISTINCT exercise || ' ' || conceals FROM tasks WHERE removed = 0 AND (
-		workshop IN (SELECT id FROM workshops WHERE (solutions = 0 OR solution_cost > 0) AND NOT `+EndedBefore+`)
-		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE exam_attempts > 0 AND NOT `+EndedBefore+`
-			OR withhold_exam = 1 AND exam_released = 0 AND archived = 0))`,
+		workshop IN (SELECT id FROM workshops WHERE NOT `+EndedBefore+`)
+		OR kind = 'exam' AND workshop IN (SELECT id FROM workshops WHERE withhold_exam = 1 AND exam_released = 0 AND archived = 0))`,
 		s.db.Micros())
 	return closed, err
 }

@@ -131,10 +131,11 @@ func writeRules(tx *sql.Tx, workshopID string, r workshop.Rules) error {
 		exam_released = CASE WHEN withhold_exam = ?16 THEN exam_released ELSE 0 END,
 		opens = ?2, closes = ?3, due = ?4, title = ?5, late = ?6, hints = ?7, solutions = ?8, partial_credit = ?9,
 		hint_cost = ?10, solution_cost = ?11, exam_minutes = ?12, exam_attempts = ?13, roster_only = ?14,
-		approve_erasure = ?15, withhold_exam = ?16, sign_in_only = ?17, email_domain = ?18 WHERE id = ?1`,
+		approve_erasure = ?15, withhold_exam = ?16, sign_in_only = ?17, email_domain = ?18,
+		withhold_solutions = ?19 WHERE id = ?1`,
 		workshopID, sqldb.MicrosOf(r.Opens), sqldb.MicrosOf(r.Closes), sqldb.MicrosOf(r.Due), r.Title, r.Late, sqldb.Bit(r.Hints), sqldb.Bit(r.Solutions),
 		sqldb.Bit(r.PartialCredit), r.HintCost, r.SolutionCost, r.ExamMinutes, r.ExamAttempts, sqldb.Bit(r.RosterOnly),
-		sqldb.Bit(r.ApproveErasure), sqldb.Bit(r.WithholdExam), sqldb.Bit(r.SignInOnly), r.EmailDomain)
+		sqldb.Bit(r.ApproveErasure), sqldb.Bit(r.WithholdExam), sqldb.Bit(r.SignInOnly), r.EmailDomain, sqldb.Bit(r.WithholdSolutions))
 	return err
 }
 

@@ -12,13 +12,13 @@ import (
 )
 
 const workColumns = `id, learner, exercise, device, inputs, passed, steps, hints, typed, moved, began, seen,
-	bytes, graded_steps, grade_at, attempt, joined`
+	bytes, graded_steps, grade_at, attempt, joined, revealed`
 
 func workFields(w *workshop.Work) []any {
 	return []any{
 		&w.ID, &w.Learner, &w.Exercise, &w.Device, &w.Inputs, &w.Passed, &w.Steps, &w.Hints, sqldb.TimeColumn(&w.Typed),
 		sqldb.TimeColumn(&w.Moved), sqldb.TimeColumn(&w.Began), sqldb.TimeColumn(&w.Seen), &w.Bytes, &w.GradedSteps, sqldb.TimeColumn(&w.GradeAt),
-		&w.Attempt, &w.Joined,
+		&w.Attempt, &w.Joined, &w.Revealed,
 	}
 }
 

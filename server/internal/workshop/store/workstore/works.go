@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"reflect"
+	"slices"
 	"time"
 
 	"quorumlab/lab/recording"
@@ -80,9 +81,10 @@ func (s *Store) AppendInputsIn(
 	}
 	have, *added = work.Inputs, work.Inputs-have
 	_, err = tx.Exec(`UPDATE works SET ticks = CASE WHEN ticks > ?2 THEN ticks ELSE ?2 END, device = ?3, inputs = ?4,
-		bytes = ?5, typed = ?6, passed = ?7, moved = ?8, steps = ?9, hints = ?10, seen = ?11, grade_at = ?12 WHERE id = ?1`,
+		bytes = ?5, typed = ?6, passed = ?7, moved = ?8, steps = ?9, hints = ?10, seen = ?11, grade_at = ?12,
+		revealed = ?13 WHERE id = ?1`,
 		work.ID, news.Ticks, device, have, work.Bytes, sqldb.MicrosOf(work.Typed), news.Passed, sqldb.MicrosOf(work.Moved),
-		news.Steps, news.Hints, sqldb.MicrosOf(now), sqldb.MicrosOf(work.GradeAt))
+		news.Steps, news.Hints, sqldb.MicrosOf(now), sqldb.MicrosOf(work.GradeAt), sqldb.Bit(work.Revealed))
 	if err == nil && previous != work.ID && !news.Superseded {
 		_, err = tx.Exec("UPDATE learners SET last_work = ?, revision = revision + 1 WHERE id = ?", work.ID, learner)
 	}
@@ -111,6 +113,7 @@ func (s *Store) insertInputs(ctx context.Context, tx *sql.Tx, work *workshop.Wor
 			return workshop.ErrDiverged // two tabs or devices continued from the same point
 		}
 		opened := workshop.HelpIn(append(stored.Inputs, fresh...))
+		work.Revealed = slices.Contains(opened, workshop.SolutionHelp)
 		if err := s.recordHelp(tx, work.Learner, work.Exercise, sqldb.MicrosOf(now), opened...); err != nil {
 			return err
 		}

@@ -157,7 +157,7 @@ func ChosenItems(s *handler.Server, topics []Topic, section string) (all []*work
 // PreviewsOf describes the first variant of an exercise, or of each task in a pool if this is its first draw.
 func PreviewsOf(s *handler.Server, e *workshop.Edition) (tasks []handler.View, err error) {
 	if e.Pool == nil {
-		return []handler.View{{"Edition": e, "Task": TaskHTML(s, e.Variants[0].Task)}}, nil
+		return []handler.View{{"Edition": e, "Task": TaskHTML(s, e.Variants[0].Task), "Solution": sampleSolution(e)}}, nil
 	}
 	for variants, i := e.Variants, 0; e.Pool.Draw == 0 && i < len(e.Pool.Tasks); i++ {
 		spec, err := grader.Parse(variants[0].Spec)
@@ -178,6 +178,12 @@ func PreviewsOf(s *handler.Server, e *workshop.Edition) (tasks []handler.View, e
 		variants = variants[e.Pool.Tasks[i].Variants:]
 	}
 	return tasks, nil
+}
+
+// sampleSolution is for staff, who may find it neither on the public site nor as a learner. An exam task has its solution
+// in each report, and an incident has one for every cause.
+func sampleSolution(e *workshop.Edition) string {
+	return handler.Unless(e.Exam || len(e.Incidents) > 0, e.Variants[0].Solution)
 }
 
 // ItemKey returns the item in the address, whose colon may be escaped.

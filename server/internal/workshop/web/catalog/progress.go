@@ -2,6 +2,7 @@ package catalog
 
 import (
 	"slices"
+	"time"
 
 	"quorumlab/server/internal/scoring"
 	"quorumlab/server/internal/workshop"
@@ -25,6 +26,10 @@ type ItemProgress struct {
 	Report   string  `json:"report,omitempty"` // its address, if the learner can open it
 	SetAside bool    `json:"setAside,omitempty"`
 	Late     bool    `json:"late,omitempty"` // lateness reduced the points
+
+	// SolutionWithheld is set until the learner has passed, or until SolutionDue, which can be zero.
+	SolutionWithheld bool      `json:"solutionWithheld,omitempty"`
+	SolutionDue      time.Time `json:"solutionDue,omitzero"`
 
 	Queue *workshop.QueuePlace `json:"queue,omitempty"` // while a submitted run waits for its result
 
@@ -68,6 +73,10 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 			Status: st.Summary(it.Points, slices.Contains(started, it.Key())), State: st.Verification(),
 			Points: st.Points, Most: it.Points, Done: st.Passed || st.Read, Minutes: it.Minutes, Dates: dates, Result: st,
 			SetAside: st.SetAside, Late: st.Late, Missing: it.missing,
+		}
+		if item := w.Item(it.Key()); w.WithholdsSolution(c.Store.Now(), item, l, st.Passed) {
+			line.SolutionWithheld = true
+			line.SolutionDue = w.SolutionDue(item, l).UTC()
 		}
 		if forLearner && st.Waiting > 0 && !st.Withheld {
 			places, err := c.Store.Queue.Places(c.Ctx(), l)

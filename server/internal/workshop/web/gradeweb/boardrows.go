@@ -46,6 +46,10 @@ func renderGlance(out *strings.Builder, g *workshop.Glance, lesson bool) {
 		out.WriteString(`<td><span class="glance is-none"><span class="visually-hidden">` + label + "</span></span></td>")
 		return
 	}
+	if g.Is == "solution" {
+		fmt.Fprintf(out, `<td><span class="glance is-solution" role="img" title="earns no points%s">solution</span></td>`, details)
+		return
+	}
 	if isLine {
 		fmt.Fprintf(out, `<td><span class="glance is-%s" title="%s"><span class="visually-hidden">%[2]s</span></span></td>`,
 			g.Is, label+details)

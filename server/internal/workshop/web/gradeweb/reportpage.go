@@ -214,6 +214,10 @@ func ShowMyReport(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
+	if solutions && r.variant != nil {
+		// Staff can still allow another attempt. If the view cannot be stored, the rest of the report is shown.
+		solutions = c.Store.Work.RecordSolutionView(c.Ctx(), r.Learner, r.Edition.ID) == nil
+	}
 	r.Query = "learner=" + r.Learner.EntryID()
 	if r.Back = c.Subpath() + "/my/?" + r.Query; r.Run != nil {
 		r.Replay = replayAddress(c.Server, r.Query+"&class=1", r.Edition.ID, r.Run.ID)

@@ -14,6 +14,7 @@ func DefaultRules(s *handler.Server) workshop.Rules {
 	return workshop.Rules{
 		Hints: true, Solutions: true, PartialCredit: true, ExamMinutes: s.ExamMinutes, ExamAttempts: 1,
 		ApproveErasure: true, WithholdExam: true, Sealed: true,
+		WithholdSolutions: true, SolutionCost: workshop.DefaultSolutionCost,
 	}
 }
 

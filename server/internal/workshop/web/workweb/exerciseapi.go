@@ -41,8 +41,8 @@ type assignment struct {
 	edition   *workshop.Edition
 	workshop  *workshop.Workshop
 	seed      uint64
-	solutions bool // the learner may view the solution now
-	passed    bool
+	blocked   error // why the learner may not view the solution now
+	explained bool  // the browser gets the explanation
 }
 
 func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
@@ -61,7 +61,10 @@ func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
 		return nil, err
 	}
 	l, now := c.Who.Learner, c.Store.Now()
-	a := &assignment{edition: e, workshop: w, solutions: w.Solutions, passed: results[e.ID].State() == "passed"}
+	passed := results[e.ID].State() == "passed"
+	a := &assignment{edition: e, workshop: w, blocked: w.SolutionBlocked(now, e, l, attempts, passed)}
+	// Like the hints, the explanation arrives with the exercise, and the page shows it once the run has ended.
+	a.explained = w.Solutions || passed
 	if len(e.Incidents) > 0 {
 		if err := c.Store.Work.TakeSeat(c.Ctx(), l); err != nil {
 			return nil, err
@@ -69,12 +72,12 @@ func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
 	}
 	a.Variant, a.seed = e.ForAttempt(attempts.Last()).ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
 	if e.Exam {
-		a.solutions, a.passed = w.ExamSolutionsShown(now, l, attempts), a.passed && !w.ExamWithheld()
+		a.explained = a.blocked == nil && w.SolutionCost == 0 || passed && !w.ExamWithheld()
 	}
 	return a, nil
 }
 
-// GetExercise responds with the learner's version of an exercise. It omits a solution that has a cost.
+// GetExercise responds with the learner's version of an exercise. Only [RevealSolution] gives out its solution.
 func GetExercise(c *handler.Call) error {
 	e, err := edition(c)
 	if err != nil {
@@ -90,7 +93,7 @@ func GetExercise(c *handler.Call) error {
 	response := map[string]any{
 		"id": id, "lab": cmp.Or(e.CorrectedLab(a.Variant), w.Item(id).Lab, w.Lab),
 		"seed": a.seed, "sha256": a.SHA256, "spec": a.Spec,
-		"task": a.Task, "explain": "", "hints": w.Hints, "solutions": a.solutions,
+		"task": a.Task, "explain": "", "hints": w.Hints, "solutions": a.blocked == nil,
 	}
 	if e.Script { // the browser tries a script with every variant
 		var variants []handler.View
@@ -99,9 +102,7 @@ func GetExercise(c *handler.Call) error {
 		}
 		response["variants"] = variants
 	}
-	if a.solutions && w.SolutionCost == 0 {
-		response["explain"], response["solution"] = a.Explain, a.Solution
-	} else if a.passed {
+	if a.explained {
 		response["explain"] = a.Explain
 	}
 	return c.JSON(http.StatusOK, response)
@@ -122,14 +123,8 @@ func RevealSolution(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
-	if !a.workshop.Solutions {
-		return workshop.Invalid("solutions are turned off in this workshop")
-	}
-	if a.edition.Exam && a.workshop.ExamWithheld() {
-		return workshop.Invalid("the solution is available once staff release the exam results")
-	}
-	if !a.solutions {
-		return workshop.Invalid("the solution is available after your last exam attempt")
+	if a.blocked != nil {
+		return a.blocked
 	}
 	if err := c.Store.Work.RecordSolutionView(c.Ctx(), c.Who.Learner, a.edition.ID); err != nil {
 		return err

@@ -31,3 +31,11 @@ UPDATE instructors SET assistant = 1 WHERE password = ''
 UPDATE instructors SET assistant = 1 WHERE id IN (
     SELECT who FROM changes JOIN instructors AS account ON account.id = who
     WHERE what LIKE '% joined as %' AND made - account.created BETWEEN 0 AND 1000000);
+-- See type Rules. Stored workshops continue to show their solutions from the start.
+ALTER TABLE workshops ADD COLUMN withhold_solutions BIGINT NOT NULL DEFAULT 0;
+
+-- See type Work.
+ALTER TABLE works ADD COLUMN revealed BIGINT NOT NULL DEFAULT 0;
+UPDATE works SET revealed = 1
+WHERE EXISTS (SELECT 1 FROM help WHERE help.learner = works.learner AND help.exercise = works.exercise AND what = 'solution')
+    AND EXISTS (SELECT 1 FROM inputs WHERE work = works.id AND texts LIKE '%{"type":"reveal"}%');
