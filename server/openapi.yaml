@@ -151,9 +151,12 @@ paths:
         "507": { $ref: "#/components/responses/NoSpace" }
         default: { $ref: "#/components/responses/Error" }
   /api/v1/class/exercises/{exercise}:
-    parameters: [{ $ref: "#/components/parameters/Exercise" }]
+    parameters: [{ $ref: "#/components/parameters/Exercise" }, { $ref: "#/components/parameters/Incident" }]
     get:
       summary: Get the learner's variant of an exercise
+      description: >-
+        For an on-call item, this is a new incident once the learner has submitted a run of the last one, or a saved run has
+        reached its debrief. Runs of an incident that arrive after its debrief do not count.
       operationId: exercise
       tags: [workshops]
       security: [{ session: [] }]
@@ -167,7 +170,7 @@ paths:
         "404": { $ref: "#/components/responses/NotInWorkshop" }
         default: { $ref: "#/components/responses/Error" }
   /api/v1/class/solutions/{exercise}:
-    parameters: [{ $ref: "#/components/parameters/Exercise" }]
+    parameters: [{ $ref: "#/components/parameters/Exercise" }, { $ref: "#/components/parameters/Incident" }]
     post:
       summary: View a solution
       description: >-
@@ -507,6 +510,11 @@ components:
     token: { type: http, scheme: bearer }
     session: { type: apiKey, in: cookie, name: quorumlab_class }
   parameters:
+    Incident:
+      name: incident
+      in: query
+      description: The seed of one of the learner's incidents. It selects that incident instead of the next one.
+      schema: { type: integer }
     Exercise: { name: exercise, in: path, required: true, description: "The exercise's ID. Work, drafts and answers also accept `lesson:` and a lesson's ID.", schema: { type: string }, example: kill-the-leader }
   responses:
     Error:

@@ -105,12 +105,11 @@ func (e *Edition) FindVariant(sha256 string) (int, *Correction) {
 	return -1, nil
 }
 
-// SpecsFor returns the SHA-256 of the variant for a person's entry or exam attempt, in every version.
-func (e *Edition) SpecsFor(l *Learner, id string) (hashes []string) {
+// SpecsFor returns the SHA-256 of the variant that goes with one of a person's seeds, in every version.
+func (e *Edition) SpecsFor(l *Learner, attempt string, seed uint64) (hashes []string) {
 	editions, _ := e.versions()
 	for _, version := range editions {
-		variant, _ := version.ForEntry(l, id)
-		hashes = append(hashes, variant.SHA256)
+		hashes = append(hashes, version.VariantWithSeed(l, attempt, seed).SHA256)
 	}
 	return slices.Compact(hashes)
 }
@@ -118,8 +117,12 @@ func (e *Edition) SpecsFor(l *Learner, id string) (hashes []string) {
 // VariantWithSeed returns the variant that goes with the seed of a person's run, or nil. Its spec does not identify it in
 // another version, because variants can differ in their text alone.
 func (e *Edition) VariantWithSeed(l *Learner, attempt string, seed uint64) *Variant {
-	for _, id := range append([]string{attempt}, l.EntryIDs()...) {
-		if variant, own := e.ForEntry(l, id); own == seed {
+	ids := l.EntryIDs()
+	if attempt != "" {
+		ids = append([]string{attempt}, ids...)
+	}
+	for _, id := range ids {
+		if variant := e.variantWithSeed(l, id, seed); variant != nil {
 			return variant
 		}
 	}

@@ -63,8 +63,11 @@ func (e *Edition) AssignedRun(rec *recording.Recording, l *Learner, attempts Exa
 	all, _ := e.versions()
 	match := func(id string, versions []*Edition) *Variant {
 		for _, version := range versions {
-			variant, seed := version.ForEntry(l, id)
-			if rec.Exercise != nil && rec.Exercise.SHA256 == variant.SHA256 && rec.Seed == seed {
+			variant := version.variantWithSeed(l, id, rec.Seed)
+			if variant == nil { // all versions have the same seeds
+				return nil
+			}
+			if rec.Exercise != nil && rec.Exercise.SHA256 == variant.SHA256 {
 				return variant
 			}
 		}

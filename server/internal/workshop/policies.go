@@ -9,6 +9,12 @@ import (
 // cellKey identifies one person's work on one item.
 type cellKey struct{ learner, item string }
 
+// debriefKey identifies one of a person's incidents.
+type debriefKey struct {
+	learner  string
+	incident uint64
+}
+
 // Policies holds what is needed to score the runs of some people in a workshop.
 type Policies struct {
 	workshop *Workshop
@@ -17,13 +23,15 @@ type Policies struct {
 	help     map[cellKey]map[string]time.Time
 	decided  map[cellKey][]scoring.DecidedWork
 	regrades map[resultKey]Regrade
+	debriefs map[debriefKey]Submission // the first run that reached each
 }
 
-// NewPolicies takes the exam attempts by person. Add all their help, decisions and regrades before scoring a run.
+// NewPolicies takes the exam attempts by person. Add all their help, runs and regrades before scoring a run.
 func NewPolicies(w *Workshop, attempts map[string]ExamAttempts) *Policies {
 	p := &Policies{workshop: w, items: map[string]Item{}, attempts: attempts, help: map[cellKey]map[string]time.Time{}}
 	p.decided = map[cellKey][]scoring.DecidedWork{}
 	p.regrades = map[resultKey]Regrade{}
+	p.debriefs = map[debriefKey]Submission{}
 	for _, it := range w.Items {
 		p.items[it.Key()] = *it
 	}
@@ -39,9 +47,16 @@ func (p *Policies) AddHelp(l *Learner, exercise, what string, opened time.Time) 
 	p.help[key][what] = scoring.Earliest(p.help[key][what], opened)
 }
 
-// AddDecision records a run that staff declined or accepted as late, so that the decision covers the work before it.
-func (p *Policies) AddDecision(l *Learner, run Submission) {
-	if run = p.WithDecision(l, run); run.Decision != scoring.Undecided {
+// AddRun records what a run means for others. Declining it or accepting it as late covers the work before it, and its
+// debrief ends its incident. Other runs can be omitted.
+func (p *Policies) AddRun(l *Learner, run Submission) {
+	if run.Debriefed && run.Incident != 0 {
+		key := debriefKey{l.ID, run.Incident}
+		if first, found := p.debriefs[key]; !found || run.Sent.Before(first.Sent) {
+			p.debriefs[key] = run
+		}
+	}
+	if run = p.WithDecision(l, run); run.Decision == scoring.Declined || run.Decision == scoring.AcceptedLate {
 		key := cellKey{l.ID, run.Exercise}
 		p.decided[key] = append(p.decided[key], scoring.DecidedWork{
 			Decision: run.Decision, Entry: run.Learner, Attempt: run.Attempt, From: run.MissedSince, To: run.Sent,
@@ -121,12 +136,23 @@ func (p *Policies) Score(l *Learner, run *Submission) bool {
 	passedBefore := run.Passed
 	p.correct(run)
 	finished := !run.Unfinished || run.Passed && !passedBefore // a wrong check kept the browser from submitting it
+	finished = finished || run.Debriefed && run.Incident != 0  // no later run of its incident can replace it
 	run.Score = p.Of(l, run.Exercise).Score(scoring.Run{
 		Points: run.Points, Received: run.Sent, Entry: run.Learner, Attempt: run.Attempt, Decision: run.Decision,
 		Most: run.Most, Apart: run.Role == SideRun, Dropped: run.Role == DroppedRun,
 	})
+	if run.AfterDebrief = p.followsDebrief(l, run); run.AfterDebrief {
+		run.Score.Counts = false
+	}
 	if run.Role == DraftRun && run.Unfinished && (run.Correction == nil || run.Correction.Regrade == "" || run.Points == 0) {
 		return false
 	}
 	return run.Role != ReplacedRun && (finished || p.GradesUnfinished(run.Exercise))
+}
+
+// followsDebrief reports whether a run arrived after another one had revealed the cause of its incident. That includes a
+// branch from before the debrief, because a run is as old as its last input.
+func (p *Policies) followsDebrief(l *Learner, run *Submission) bool {
+	first, found := p.debriefs[debriefKey{l.ID, run.Incident}]
+	return found && run.Sent.After(first.Sent) && run.Trace != first.Trace
 }

@@ -70,8 +70,9 @@ type Standing struct {
 	// Rest is set for a task of a pool that is left out, unless its grade is an override.
 	Rest *RestOfExam
 
-	held   [2]*Submission // the best undecided run, and the best declined one
-	onTime float64        // what Points would be if no run were late
+	held         [2]*Submission // the best undecided run, and the best declined one
+	onTime       float64        // what Points would be if no run were late
+	afterDebrief float64        // the most that a run would have earned, had it not followed its debrief
 }
 
 // Standings are results by person and item key.
@@ -104,6 +105,8 @@ func (st *Standing) Add(run Submission) {
 		if st.Best == "" {
 			st.Refusal = run.Verdict
 		}
+	case run.AfterDebrief:
+		st.afterDebrief = max(st.afterDebrief, score.OnTime)
 	case !score.Counts:
 		if best := &st.held[bit(score.Decision == scoring.Declined)]; *best == nil || score.OnTime > (*best).Score.OnTime {
 			*best = new(run)
@@ -232,6 +235,7 @@ func (st *Standing) Summary(most int, started bool) string {
 	say(st.Flagged != nil, "Flagged, because some of the work may have been done while the exam was stopped")
 	say(st.HelpCost > 0, fmt.Sprintf("%d%% deducted for help", st.HelpCost))
 	say(st.Forfeited && st.Points < float64(most), "Work after viewing the solution earns no points")
+	say(st.afterDebrief > st.Points, "Work on an incident after its debrief does not count")
 	say(st.Waiting > 0 && !st.Failed, "Submitted, waiting for verification")
 	say(st.Failed, "A run is saved but could not be verified. Staff can retry it")
 	if st.Held != nil && st.Held.Role == FlaggedRun && st.Held.Score.Missed == "" {

@@ -66,6 +66,10 @@ type Submission struct {
 	Role  RunRole
 	Trace string // equal for submissions with the same inputs
 
+	Incident     uint64 // its number, if the item deals incidents; see [Edition.DealsIncidents]
+	Debriefed    bool   // its replay reached the incident's debrief
+	AfterDebrief bool   // set with Score: another run had reached that debrief, so this one never counts
+
 	// Correction is set with Score if corrections cover the run. Passed, Points and Most are then the corrected ones.
 	Correction *RunCorrection
 }
@@ -82,6 +86,7 @@ type Upload struct {
 	Help                       []string
 	Unfinished                 bool
 	Handicap                   time.Duration
+	Incident                   uint64 // see [Submission]
 }
 
 // NewRawUpload prepares a text for storing without parsing it, as a script needs.
@@ -110,6 +115,9 @@ func NewRecordingUpload(learner string, rec *recording.Recording, e *Edition, ow
 	}
 	run.Attempt, run.Help, run.Deeds, run.Pauses = attempt, HelpIn(rec.Inputs), commandsHash(rec, e, own), string(pauses)
 	run.Handicap = handicapOf(rec)
+	if e.DealsIncidents() {
+		run.Incident = rec.Seed
+	}
 	run.Trace, err = traceOf(*rec)
 	return run, err
 }

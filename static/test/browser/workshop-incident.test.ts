@@ -44,6 +44,14 @@ test("a workshop's incident moves to another device, follows the rules, and open
   await press(phone, "Reference repair");
   await phone.getByText("not available while a workshop withholds solutions").waitFor();
   await phone.locator(".work-status", { hasText: /verif/i }).waitFor();
+
+  const seed = async () => (await savedRun(phone, "on-call-easy"))?.seed;
+  const first = await seed();
+  await press(phone, "Try again");
+  await phone.getByRole("dialog").getByRole("button", { name: "Page me" }).click();
+  await press(phone, /^Show hint 1/);
+  await press(phone, "Open the hint");
+  await visit.until("a new incident is saved", async () => (await seed()) !== first);
   await phone.close();
 
   await instructor.getByRole("link", { name: "Grades" }).click();

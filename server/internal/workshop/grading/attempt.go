@@ -128,12 +128,14 @@ func applyVerdict(s *workshop.Submission, answer any) error {
 		Points   int
 		Of       int
 		Revealed bool
+		Debrief  []struct{}
 	}
 	if err := json.Unmarshal(text, &shown); err != nil {
 		return err
 	}
 	s.State, s.Verdict = workshop.StateJudged, string(text)
 	s.Passed, s.Points, s.Most = shown.Passed, shown.Points, shown.Of
+	s.Debriefed = len(shown.Debrief) > 0
 	if shown.Revealed { // who has watched the solution gets no credit
 		s.Passed, s.Points = false, 0
 	}

@@ -1,14 +1,14 @@
 package web_test
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"testing"
-	"time"
 
 	"quorumlab/exercises"
-	"quorumlab/lab/recording"
 	"quorumlab/server/internal/workshop"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -42,17 +42,99 @@ func TestLearnersGetDifferentIncidents(t *testing.T) {
 	}
 }
 
-func TestDebriefCountsAsSolutionForLaterRuns(t *testing.T) {
-	c := NewCourse(t, "task="+IncidentItem)
-	Execute(t, c.Store, "UPDATE workshops SET solution_cost = 100, partial_credit = 1")
-	c.Judge = func(ctx context.Context, _ string, e *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
-		verdict, err := PointPerCommand(ctx, "", e, decode)
-		verdict.(map[string]any)["debrief"] = []struct{}{{}}
-		return verdict, err
+const escalate = `{"type":"line","session":1,"text":"lab escalate"}`
+
+// incidentCourse ends an incident with a debrief once it is passed or escalated.
+func incidentCourse(t *testing.T, form string) (*Course, *Client) {
+	c := NewCourse(t, form+"&task="+IncidentItem)
+	c.Judge = func(ctx context.Context, _ string, e *workshop.Edition, decode DecodeFunc) (any, error) {
+		rec, err := decode()
+		if err != nil {
+			return nil, err
+		}
+		commands := workshop.CommandsIn(rec)
+		points := min(len(commands), FullMarks)
+		verdict := Object{"passed": points == FullMarks, "points": points, "of": FullMarks, "experience": workshop.Experience{}}
+		if points == FullMarks || points > 0 && commands[len(commands)-1].Text == "lab escalate" {
+			verdict["debrief"] = []Object{{}}
+		}
+		return verdict, nil
 	}
-	learner := c.NewClient().Join("Learner")
-	learner.Submit(learner.Start(IncidentItem).Commands(2))
-	c.Wait(time.Minute)
-	learner.Submit(learner.Start(IncidentItem).Commands(FullMarks))
+	return c, c.NewClient().Join("Ana")
+}
+
+func TestARetryAfterADebriefIsANewIncident(t *testing.T) {
+	c, ana := incidentCourse(t, "solutions=1")
+	causes := map[string]bool{}
+	var first *Run
+	for range 3 {
+		var got struct{ Task string }
+		NoError(t, json.Unmarshal([]byte(ana.Do(200, "GET /api/v1/class/exercises/"+IncidentItem, "")), &got))
+		if causes[got.Task] {
+			t.Fatalf("the cause %s was dealt twice", got.Task)
+		}
+		causes[got.Task] = true
+		run := ana.Start(IncidentItem).Commands(1).Enter(escalate)
+		first = cmp.Or(first, run)
+		ana.Submit(run) // the next one does not wait for its result
+	}
 	c.ExpectTotal(2)
+	ana.Submit(NewRun(IncidentItem, first.Rec.Seed).Commands(FullMarks))
+	c.ExpectTotal(2)
+	ExpectText(t, ana.Do(200, "GET /my/", ""), "after its debrief")
+	ExpectNoText(t, ana.Do(200, "GET /my/", "")+c.Page("/grades"), "Passed", "review<")
+
+	fourth := ana.Save(ana.Start(IncidentItem).Commands(3))
+	c.ExpectTotal(3)
+	ana.Submit(fourth.Commands(3))
+	c.ExpectTotal(FullMarks)
+	ExpectNoText(t, ana.Do(200, "GET /my/", ""), "after its debrief")
+
+	// The debrief of an incident that has ended needs its own text and repair.
+	ended := fmt.Sprint(IncidentItem, "?incident=", first.Rec.Seed)
+	ExpectText(t, ana.Do(200, "GET /api/v1/class/exercises/"+ended, ""), fmt.Sprint(`"seed":`, first.Rec.Seed))
+	const repair = "POST /api/v1/class/solutions/"
+	if ana.Do(200, repair+ended, "{}") == ana.Do(200, repair+IncidentItem, "{}") {
+		t.Error("an ended incident has the repair of the current one")
+	}
+	ana.Do(404, "GET /api/v1/class/exercises/"+IncidentItem+"?incident=1", "")
+
+	correct(c, IncidentItem+".0", "form=check&step=one&find=leader&replace=quorum_lost")
+	ExpectNoText(t, c.Page("/grades"), "for review")
+}
+
+func TestABranchFromBeforeADebriefEarnsNothing(t *testing.T) {
+	for _, partial := range []string{"0", "1"} {
+		c, ana := incidentCourse(t, "partial="+partial)
+		run := ana.Save(ana.Start(IncidentItem).Commands(1))
+		branch := &Run{ID: workshop.NewID(), Rec: run.Rec}
+		branch.Rec.Inputs = slices.Clone(run.Rec.Inputs)
+		ana.Save(run.Enter(escalate)) // the browser never submits it
+		ana.Submit(ana.Save(branch.Commands(FullMarks)))
+		c.ExpectTotal(2)
+	}
+}
+
+func TestAnIncidentCanBeRestartedUntilItsDebrief(t *testing.T) {
+	c, ana := incidentCourse(t, "partial=1")
+	seed := ana.Save(ana.Start(IncidentItem).Commands(1)).Rec.Seed
+	c.ExpectTotal(1)
+	again := ana.Start(IncidentItem)
+	if again.Rec.Seed != seed {
+		t.Error("a pause dealt a new incident")
+	}
+	ana.Submit(again.Commands(FullMarks))
+	c.ExpectTotal(FullMarks)
+}
+
+func TestAStoredRetryOfAnIncidentKeepsItsGrade(t *testing.T) {
+	c, ana := incidentCourse(t, "partial=0")
+	first := ana.Save(ana.Start(IncidentItem).Enter(escalate))
+	ana.Submit(NewRun(IncidentItem, first.Rec.Seed).Commands(FullMarks))
+	Execute(t, c.Store, "UPDATE submissions SET incident = 0") // as an earlier release stored it
+	c.ExpectTotal(FullMarks)
+	Execute(t, c.Store, "UPDATE submissions SET incident = 0, debriefed = 0")
+	if ana.Start(IncidentItem).Rec.Seed == first.Rec.Seed {
+		t.Error("the same incident was dealt again")
+	}
 }

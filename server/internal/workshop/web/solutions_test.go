@@ -67,7 +67,7 @@ func TestClosedSolutions(t *testing.T) {
 	if got := ask("solution-kill-the-leader-0123456789.txt"); strings.Contains(got, "secret") {
 		t.Errorf("an open solution can be viewed without a record: %s", got)
 	}
-	ada.SendForm("/class/w/"+id+"/closing")
+	ada.SendForm("/class/w/" + id + "/closing")
 	if got := ask("solution-kill-the-leader-0123456789.txt"); !strings.Contains(got, "the secret") {
 		t.Errorf("after the workshop: %s", got)
 	}

@@ -31,7 +31,7 @@ export class WorkshopLesson {
   ) {
     this.work = new Work(lab, (recording) => this.keyOf(recording));
     lab.onNews((event) => {
-      // A failed incident is submitted too, because its debrief counts as a viewed solution.
+      // A failed incident is submitted too, because the server then deals a new one.
       if (event.type === "verdict" && (event.passed === true || (event.points ?? 0) > 0 || config.causes)) {
         this.submit();
       }

@@ -8,7 +8,7 @@ import type { Json } from "../../core/json.ts";
 import { parseRecording, type Recording } from "../../core/recording.ts";
 import { at } from "../site.ts";
 import { strings } from "../strings.ts";
-import { impatient, request } from "./api.ts";
+import { impatient, type Reply, request } from "./api.ts";
 import { loadLabs } from "./labs.ts";
 import { member } from "./member.ts";
 import { flush, waiting } from "./outbox.ts";
@@ -88,15 +88,23 @@ export async function assigned(id: string): Promise<Assigned | null> {
   return known === null ? fetched : impatient(fetched, known);
 }
 
+/** Fetches the learner's next incident, or the one with a number. Any debrief changes the next, so nothing is cached. */
+export async function assignedIncident(id: string, number?: number): Promise<Reply<Assigned>> {
+  const [reply] = await Promise.all([request<Assigned>(`exercises/${id}${incidentQuery(number)}`), loadLabs()]);
+  return reply;
+}
+
+const incidentQuery = (number?: number): string => (number === undefined ? "" : `?incident=${number}`);
+
 /** Each exam attempt has different versions of the tasks. */
 export function forgetAssignments(): void {
   assignments.clear();
 }
 
 /** Fetches a solution, which the server records. Rejects with the server's reason. */
-export async function viewSolution(id: string): Promise<string> {
+export async function viewSolution(id: string, incident?: number): Promise<string> {
   await flush(); // earlier work must not be charged for it
-  const { body, error } = await request<{ solution: string }>(`solutions/${id}`, {});
+  const { body, error } = await request<{ solution: string }>(`solutions/${id}${incidentQuery(incident)}`, {});
   if (body === null) {
     throw new Error(error?.message);
   }

@@ -150,11 +150,8 @@ function Figures({ shift, debrief, reference }: Props) {
   return <Table rows={rows} />;
 }
 
-/** The explanation describes the repair, so a workshop's solution policy applies until the learner has made one. */
-function explanationOf({ shift, debrief }: Props): string {
-  const earned = debrief.report.result !== "unresolved";
-  return earned || shift.policy.solutions ? (shift.variant.value?.explain ?? "") : "";
-}
+/** A workshop that has turned solutions off sends no explanation until the learner has passed. */
+const explanationOf = ({ shift }: Props): string => shift.variant.value?.explain ?? "";
 
 function exportPostmortem(props: Props): void {
   const { number } = props.identity;

@@ -4,7 +4,8 @@ import { signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
 import { WorkshopLesson } from "../class/lesson.ts";
 import { scoped } from "../class/member.ts";
-import { allowed, assigned, inRoom, viewSolution, watched } from "../class/room.ts";
+import { flush, isRefused, waiting } from "../class/outbox.ts";
+import { allowed, assignedIncident, inRoom, solutionNote, viewSolution, watched } from "../class/room.ts";
 import type { LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
 import type { Own, Variant } from "../course/variants.ts";
@@ -133,13 +134,22 @@ export class Shift {
       if (this.workshop === null) {
         await this.replace(await this.catalog.byLevel(level));
       } else if (await this.workshop.mayStart(this.item)) {
-        const given = await assigned(this.item);
-        if (given === null) {
-          throw new Unavailable(text.notAssigned);
-        }
-        this.start({ ...incidentOf(level, given.seed, { solution: "", ...given }), lab: given.lab });
+        this.start(await this.deal(level));
       }
     });
+  }
+
+  /** Asks the workshop for an incident. Until the server has the last debrief, it would deal the same one again. */
+  private async deal(level: Level): Promise<Own> {
+    await flush();
+    if (waiting.value.some((upload) => upload.key === this.item && upload.kind === "runs" && !isRefused(upload))) {
+      throw new Unavailable(text.debriefUnsent);
+    }
+    const { body: given, error } = await assignedIncident(this.item);
+    if (given === null) {
+      throw new Unavailable(error?.message ?? text.notAssigned);
+    }
+    return { ...incidentOf(level, given.seed, { solution: "", ...given }), lab: given.lab };
   }
 
   open(number: string): Promise<void> {
@@ -147,10 +157,9 @@ export class Shift {
   }
 
   async repeat(number: number): Promise<void> {
-    const cost = `${text.againText} ${strings.solutionCost(this.policy.solutionCost)}`;
     if (this.workshop === null) {
       await this.open(String(number));
-    } else if (await ask({ title: text.againTitle, text: cost, yes: text.againYes })) {
+    } else if (await ask({ title: text.againTitle, text: text.againText, yes: text.againYes })) {
       await this.pageMe();
     }
   }
@@ -197,11 +206,12 @@ export class Shift {
       return script;
     }
     if (!this.workshop || !this.policy.solutions) {
-      throw new Unavailable(script === undefined ? text.referenceFailed : text.referenceClosed);
+      const closed = (this.workshop && solutionNote(this.item)) || text.referenceClosed;
+      throw new Unavailable(script === undefined ? text.referenceFailed : closed);
     }
     const cost = strings.solutionCost(this.policy.solutionCost);
     const agreed = await ask({ title: text.referenceAsk, text: cost, yes: text.referenceYes });
-    return agreed ? viewSolution(this.item) : null;
+    return agreed ? viewSolution(this.item, identity.number) : null;
   }
 
   private async load(action: () => Promise<void>): Promise<void> {
@@ -252,7 +262,7 @@ export class Shift {
       return;
     }
     this.variant.value = null;
-    const given = this.workshop && (await assigned(this.item));
+    const given = this.workshop && (await assignedIncident(this.item, identity.number)).body;
     const variants = given ? [{ solution: "", ...given }] : await this.catalog.variants(identity.level).catch(() => []);
     if (this.incident.identity.value === identity) {
       this.variant.value = variants.find(({ sha256 }) => sha256 === identity.sha256) ?? null;

@@ -36,9 +36,10 @@ export const text = inLocale({
     commands: "Commands",
   },
   notRecovered: "Unresolved",
-  againTitle: "Repeat this incident?",
-  againText: "The debrief of a failed incident counts as a viewed solution.",
-  againYes: "Repeat it",
+  againTitle: "Start a new incident?",
+  againText: "You have seen the cause of this one, so you get another. Your best result counts.",
+  againYes: "Page me",
+  debriefUnsent: "A new incident can start once the server has your last one. Check your connection and try again.",
 
   referenceFailed: "The reference repair could not run. Check your connection and try again.",
   referenceClosed: "The reference repair is not available while a workshop withholds solutions.",

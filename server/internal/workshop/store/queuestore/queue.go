@@ -3,7 +3,6 @@ package queuestore
 import (
 	"context"
 	"database/sql"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"time"
@@ -86,12 +85,9 @@ func (s *Store) SubmissionText(ctx context.Context, id string) ([]byte, error) {
 func (s *Store) RecordResult(ctx context.Context, one *workshop.Submission) (recorded bool, err error) {
 	err = s.db.Transact(ctx, sqldb.LockLearner(one.Learner), func(tx *sql.Tx) (err error) {
 		recorded, err = updateRun(tx, one, "state = 'waiting'",
-			"state = ?, passed = ?, points = ?, most = ?, verdict = ?, last_error = ''",
-			one.State, sqldb.Bit(one.Passed), one.Points, one.Most, sqldb.StorableText(one.Verdict))
-		if !recorded || err != nil {
-			return err
-		}
-		return recordDebrief(tx, one)
+			"state = ?, passed = ?, points = ?, most = ?, verdict = ?, debriefed = ?, last_error = ''",
+			one.State, sqldb.Bit(one.Passed), one.Points, one.Most, sqldb.StorableText(one.Verdict), sqldb.Bit(one.Debriefed))
+		return err
 	})
 	return recorded, err
 }
@@ -164,16 +160,4 @@ func (s *Store) GradingDelay(ctx context.Context, workshopID string) (time.Durat
 		return 0, err
 	}
 	return s.db.Now().Sub(oldest), nil
-}
-
-// recordDebrief counts the debrief of a failed incident as a viewed solution, for the learner's later runs.
-func recordDebrief(tx *sql.Tx, run *workshop.Submission) error {
-	var verdict struct{ Debrief []struct{} }
-	if run.Passed || json.Unmarshal([]byte(run.Verdict), &verdict) != nil || len(verdict.Debrief) == 0 {
-		return nil
-	}
-	_, err := tx.Exec(`INSERT INTO help (learner, exercise, what, opened)
-		SELECT learner, exercise, ?, sent + 1 FROM submissions WHERE id = ? AND attempt = '' ON CONFLICT DO NOTHING`,
-		workshop.SolutionHelp, run.ID)
-	return err
 }

@@ -64,7 +64,7 @@ func LoadStandings(
 	return all, nil
 }
 
-// LoadPolicies loads the exam attempts, the help, the decisions and the regrades of some people in a workshop.
+// LoadPolicies loads the exam attempts, the help, the decisions, the debriefs and the regrades of some people in a workshop.
 func (s *Store) LoadPolicies(
 	ctx context.Context, w *workshop.Workshop, people ...*workshop.Learner,
 ) (*workshop.Policies, error) {
@@ -81,8 +81,8 @@ func LoadPolicies(
 	p := workshop.NewPolicies(w, attempts)
 	var run workshop.Submission
 	err = sqldb.EntriesOf(people).Each(ctx, db,
-		"SELECT learner, "+submissionColumns+" FROM submissions WHERE decision > 2 AND learner IN {entries}",
-		submissionFields(&run), func(l *workshop.Learner) { p.AddDecision(l, run) })
+		"SELECT learner, "+submissionColumns+" FROM submissions WHERE (decision > 2 OR debriefed = 1) AND learner IN {entries}",
+		submissionFields(&run), func(l *workshop.Learner) { p.AddRun(l, run) })
 	if err != nil {
 		return nil, err
 	}
@@ -98,12 +98,14 @@ func LoadPolicies(
 }
 
 const submissionColumns = `id, exercise, sent, state, passed, points, most, unfinished, decision, attempt,
-	CASE WHEN state = 'refused' THEN verdict ELSE '' END, learner, decided, missed_since, role, trace`
+	CASE WHEN state = 'refused' THEN verdict ELSE '' END, learner, decided, missed_since, role, trace,
+	incident, debriefed`
 
 func submissionFields(s *workshop.Submission) []any {
 	return []any{
 		&s.ID, &s.Exercise, sqldb.TimeColumn(&s.Sent), &s.State, &s.Passed, &s.Points, &s.Most, &s.Unfinished, &s.Decision,
 		&s.Attempt, &s.Verdict, &s.Learner, sqldb.TimeColumn(&s.Decided), sqldb.TimeColumn(&s.MissedSince), &s.Role, &s.Trace,
+		&s.Incident, &s.Debriefed,
 	}
 }
 

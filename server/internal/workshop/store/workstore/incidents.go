@@ -1,6 +1,7 @@
 package workstore
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 
@@ -19,4 +20,29 @@ func (s *Store) TakeSeat(ctx context.Context, l *workshop.Learner) error {
 			ELSE (SELECT max(seat) + 1 FROM learners WHERE workshop = ?) END WHERE id = ? RETURNING seat`,
 			l.Workshop, entry.ID).Scan(&entry.Seat))
 	})
+}
+
+// Assignment returns the variant and the seed for a learner's next run, in an exam attempt if it is not empty. An incident
+// has ended once a run has reached its debrief. A browser submits one only then, so a retry need not wait for grading.
+func (s *Store) Assignment(
+	ctx context.Context, l *workshop.Learner, e *workshop.Edition, attempt string,
+) (*workshop.Variant, uint64, error) {
+	if !e.DealsIncidents() {
+		variant, seed := e.ForEntry(l, cmp.Or(attempt, l.EntryID()))
+		return variant, seed, nil
+	}
+	if err := s.TakeSeat(ctx, l); err != nil {
+		return nil, 0, err
+	}
+	rows, err := sqldb.SelectAll(ctx, s.db.Read, func(number *uint64) []any { return []any{number} },
+		"SELECT DISTINCT incident FROM submissions WHERE learner IN "+sqldb.PersonEntries+
+			" AND exercise = ?2 AND (unfinished = 0 OR debriefed = 1)", l.ID, e.ID)
+	if err != nil {
+		return nil, 0, err
+	}
+	var ended []uint64
+	for _, number := range rows {
+		ended = append(ended, *number)
+	}
+	return e.NextIncident(l, ended)
 }

@@ -69,10 +69,10 @@ func (s *Store) InsertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 		return nil, err
 	}
 	_, err = tx.Exec(`INSERT INTO submissions (id, learner, exercise, sent, sha256, recording, state, deeds, unfinished,
-		attempt, trace, pauses, lab, ready_at, handicap, passed, points, most, verdict)
-		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, '')`,
+		attempt, trace, pauses, lab, ready_at, handicap, incident, passed, points, most, verdict)
+		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, '')`,
 		one.ID, run.Learner, run.Exercise, sent, run.SHA256, run.Packed, workshop.StateWaiting, run.Deeds, sqldb.Bit(run.Unfinished),
-		run.Attempt, run.Trace, run.Pauses, run.Lab, s.db.Micros(), run.Handicap.Microseconds())
+		run.Attempt, run.Trace, run.Pauses, run.Lab, s.db.Micros(), run.Handicap.Microseconds(), int64(run.Incident))
 	if err == nil {
 		err = s.queue.Enqueue(tx, run.Learner)
 	}

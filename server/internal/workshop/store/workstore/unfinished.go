@@ -112,8 +112,9 @@ func (s *Store) submitSaved(ctx context.Context, work *workshop.Work) (retry tim
 	}
 	// A correction can make an unfinished run pass, and an earlier pass fail.
 	corrected := w.Corrections.MayPass(e.ID)
-	create := w.PartialCredit || e.Exam || corrected
-	earlierCounts := !e.Exam && len(policy.Decided) == 0 && !corrected
+	// An incident may have reached its debrief, even if the browser has not submitted it.
+	create := w.PartialCredit || e.Exam || corrected || e.DealsIncidents()
+	earlierCounts := !e.Exam && len(policy.Decided) == 0 && !corrected && !e.DealsIncidents()
 	// The first input only loads the exercise.
 	for n := 2; n <= len(received); n++ {
 		at := received[n-1]
@@ -147,7 +148,7 @@ func (s *Store) checkFormat(ctx context.Context, work *workshop.Work) error {
 
 // submitSnapshot records that a run's inputs had all arrived by a time. If the browser has submitted
 // the same inputs, that submission counts from this time. Otherwise, create adds one. earlierCounts
-// says that no decision or exam clock can make an earlier run worth less than this one.
+// says that no decision, debrief or exam clock can make an earlier run worth less than this one.
 func (s *Store) submitSnapshot(
 	ctx context.Context, run *workshop.Upload, received time.Time, create, earlierCounts bool,
 ) error {

@@ -1,7 +1,7 @@
 package correctionweb
 
 import (
-	"cmp"
+	"errors"
 	"net/http"
 	"time"
 
@@ -64,10 +64,14 @@ func GetCorrections(c *handler.Call) error {
 		if err != nil {
 			return err
 		}
-		id := cmp.Or(attempt.ID, l.EntryID())
-		variant, _ := e.ForEntry(l, id)
+		variant, seed, err := c.Store.Work.Assignment(c.Ctx(), l, e, attempt.ID)
+		if errors.Is(err, workshop.ErrNoMoreIncidents) {
+			continue
+		} else if err != nil {
+			return err
+		}
 		task := correctedTask{
-			Exercise: e.ID, Title: e.Title, Specs: e.SpecsFor(l, id), Spec: variant.SHA256, Task: variant.Task,
+			Exercise: e.ID, Title: e.Title, Specs: e.SpecsFor(l, attempt.ID, seed), Spec: variant.SHA256, Task: variant.Task,
 			Notices: []notice{}, Withdrawn: []notice{},
 		}
 		if it.Sealed() {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"net/http"
+	"strconv"
 	"strings"
 
 	"quorumlab/server/internal/workshop"
@@ -65,16 +66,18 @@ func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
 	a := &assignment{edition: e, workshop: w, blocked: w.SolutionBlocked(now, e, l, attempts, passed)}
 	// Like the hints, the explanation arrives with the exercise, and the page shows it once the run has ended.
 	a.explained = w.Solutions || passed
-	if len(e.Incidents) > 0 {
-		if err := c.Store.Work.TakeSeat(c.Ctx(), l); err != nil {
-			return nil, err
-		}
-	}
-	a.Variant, a.seed = e.ForAttempt(attempts.Last()).ForEntry(l, cmp.Or(attempts.Last().ID, l.EntryID()))
 	if e.Exam {
 		a.explained = a.blocked == nil && w.SolutionCost == 0 || passed && !w.ExamWithheld()
 	}
-	return a, nil
+	if number := c.QueryParam("incident"); number != "" { // a debrief is about one that has ended
+		a.seed, _ = strconv.ParseUint(number, 10, 64) // no incident has the number 0
+		if a.Variant = e.VariantWithSeed(l, "", a.seed); a.Variant == nil || !e.DealsIncidents() {
+			return nil, workshop.ErrNone
+		}
+		return a, nil
+	}
+	a.Variant, a.seed, err = c.Store.Work.Assignment(c.Ctx(), l, e.ForAttempt(attempts.Last()), attempts.Last().ID)
+	return a, err
 }
 
 // GetExercise responds with the learner's version of an exercise. Only [RevealSolution] gives out its solution.

@@ -39,3 +39,7 @@ ALTER TABLE works ADD COLUMN revealed BIGINT NOT NULL DEFAULT 0;
 UPDATE works SET revealed = 1
 WHERE EXISTS (SELECT 1 FROM help WHERE help.learner = works.learner AND help.exercise = works.exercise AND what = 'solution')
     AND EXISTS (SELECT 1 FROM inputs WHERE work = works.id AND texts LIKE '%{"type":"reveal"}%');
+
+-- See type Submission. Stored runs have no incident, so no debrief changes their grades.
+ALTER TABLE submissions ADD COLUMN incident BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE submissions ADD COLUMN debriefed BIGINT NOT NULL DEFAULT 0;
