@@ -14,6 +14,7 @@ import (
 
 	"quorumlab/server/internal/lti/ltitest"
 	"quorumlab/server/internal/workshop"
+	"quorumlab/server/internal/workshop/grading"
 	"quorumlab/server/internal/workshop/lms"
 	. "quorumlab/server/internal/workshop/workshoptest"
 )
@@ -60,6 +61,44 @@ func TestCorrectionsReachTheLMS(t *testing.T) {
 		c.staff(page+"/undo", "")
 		c.expectGrades(0, "one Kill the leader 4/6")
 	}
+}
+
+func TestARegradeAndItsUndoReachTheLMS(t *testing.T) {
+	inBothModes(t, func(t *testing.T, c *campus) {
+		// The fixed check gives every run another point.
+		judge := func(ctx context.Context, client string, e *workshop.Edition, decode DecodeFunc) (any, error) {
+			rec, err := decode()
+			if err != nil {
+				return nil, err
+			}
+			points := len(workshop.CommandsIn(rec))
+			if rec.Exercise.SHA256 != NewRun(ExerciseA, 1).Rec.Exercise.SHA256 {
+				points++
+			}
+			return Object{"points": points, "of": FullMarks, "experience": workshop.Experience{}}, nil
+		}
+		c.judging = grading.NewJudging(c.store, judge, GradeScript, Discard)
+		c.connect(ExerciseA, workshop.WholeWorkshop)
+		c.earn("one", ExerciseA, 4)
+		before := []string{"one Course 66.67/100", "one Kill the leader 4/6"}
+		c.expectGrades(time.Minute, before...)
+
+		c.staff("/corrections", "reason=Wrong&task="+ExerciseA+".0&form=check&step=one&find=leader&replace=quorum_lost")
+		page := "/corrections/" + Column(t, c.store, "SELECT id FROM corrections")[0]
+		NoError(t, c.judging.DrainRegrades(t.Context()))
+		c.expectGrades(time.Minute, before...) // a preview changes nothing
+		c.staff(page+"/apply", "")
+		c.expectGrades(0, "one Course 83.33/100", "one Kill the leader 5/6")
+
+		// A later run of the old version is sent as graded, and again once it is regraded.
+		c.earn("two", ExerciseA, 2)
+		c.expectGrades(0, "one Course 83.33/100", "one Kill the leader 5/6", "two Course 33.33/100", "two Kill the leader 2/6")
+		NoError(t, c.judging.DrainRegrades(t.Context()))
+		c.expectGrades(0, "one Course 83.33/100", "one Kill the leader 5/6", "two Course 50/100", "two Kill the leader 3/6")
+
+		c.staff(page+"/undo", "")
+		c.expectGrades(0, append(before, "two Course 33.33/100", "two Kill the leader 2/6")...)
+	})
 }
 
 func TestARunbookIsGradedInTheLMS(t *testing.T) {
