@@ -560,6 +560,7 @@ components:
         pool: { type: boolean, description: Not everyone drew the task. }
         mayLower: { type: boolean, description: "If false, leaving out a step or a task of a pool lowers no grade." }
         reason: { type: string }
+        pointsChanged: { type: boolean, description: Present if the withdrawal changed this learner's points. Absent during an exam attempt. }
         sent: { type: string, format: date-time, description: When staff applied or undid the correction. }
         recent: { type: boolean, description: "It is less than 12 hours old and, during an attempt, about the exam." }
     Error:

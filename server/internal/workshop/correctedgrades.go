@@ -16,6 +16,8 @@ type RunCorrection struct {
 	Applied      Corrections // those that the result comes from
 	Waiting      bool        // for a regrade
 	Review       bool        // a regrade waits for staff
+	// Lower is the result of the latest correction, if the run keeps an earlier one because no grade may fall.
+	Lower *scoring.Result
 }
 
 // resultKey names a regrade or, without a correction, a run's own result.
@@ -49,17 +51,20 @@ func (p *Policies) correct(run *Submission) {
 		case RegradeReview:
 			done.Review = !corrections.IsSuperseded(c.ID)
 		case RegradeSame:
-			if c.MayLower || !own.Below(result) {
+			if done.accepts(c, own, result) {
 				result, done.Regrade, done.Applied = own, "", nil
 			}
 		case Regraded, RegradeAccepted:
-			if c.MayLower || !regraded.Below(result) {
+			if done.accepts(c, regraded, result) {
 				result, done.Regrade, done.Applied = regraded, c.ID, Corrections{c}
 			}
 		}
 	}
 	if ofSteps := corrections.where(func(c *Correction) bool { return c.Step != "" }); len(ofSteps) > 0 {
-		corrected := correctSteps(result, p.regrades[resultKey{run.ID, done.Regrade}].Verdict, ofSteps)
+		corrected, unprotected := correctSteps(result, p.regrades[resultKey{run.ID, done.Regrade}].Verdict, ofSteps)
+		if unprotected.Below(corrected) {
+			done.Lower = &unprotected
+		}
 		if corrected != result {
 			result, done.Applied = corrected, append(done.Applied, ofSteps...)
 		}
@@ -68,11 +73,22 @@ func (p *Policies) correct(run *Submission) {
 	run.Correction = done
 }
 
+// accepts reports whether the result with a new version replaces the current one, and otherwise notes it.
+func (done *RunCorrection) accepts(c *Correction, offered, current scoring.Result) bool {
+	if !c.MayLower && offered.Below(current) {
+		done.Lower = &offered
+		return false
+	}
+	done.Lower = nil
+	return true
+}
+
 // correctSteps gives credit for steps, and then leaves out others. A run that viewed the solution still earns nothing.
-func correctSteps(result scoring.Result, verdictJSON string, corrections Corrections) scoring.Result {
+// It also returns the result that the run would have if every omission could lower it.
+func correctSteps(result scoring.Result, verdictJSON string, corrections Corrections) (corrected, unprotected scoring.Result) {
 	var verdict grader.Verdict
 	if json.Unmarshal([]byte(verdictJSON), &verdict) != nil || verdict.Revealed {
-		return result
+		return result, result
 	}
 	// recount applies the credits, and the omissions that a filter selects.
 	recount := func(omits func(*Correction) bool) scoring.Result {
@@ -87,10 +103,11 @@ func correctSteps(result scoring.Result, verdictJSON string, corrections Correct
 		return result.Recount(steps)
 	}
 	protected := recount(func(c *Correction) bool { return c.MayLower })
-	if all := recount(func(*Correction) bool { return true }); !all.Below(protected) {
-		return all
+	all := recount(func(*Correction) bool { return true })
+	if all.Below(protected) {
+		return protected, all
 	}
-	return protected
+	return all, all
 }
 
 // ApplyCorrections finishes a person's results after all runs and overrides were added. It applies the corrections

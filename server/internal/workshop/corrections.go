@@ -194,6 +194,11 @@ func (all Corrections) Of(item, attempt string) Corrections {
 	return all.where(func(c *Correction) bool { return c.InEffect() && c.Covers(item, attempt) })
 }
 
+// Withdrawn returns the corrections of an item in an exam attempt that staff have undone.
+func (all Corrections) Withdrawn(item, attempt string) Corrections {
+	return all.where(func(c *Correction) bool { return !c.Undone.IsZero() && c.Covers(item, attempt) })
+}
+
 // EverApplied returns the corrections of an item that were applied, even if they are undone.
 func (all Corrections) EverApplied(item string) Corrections {
 	return all.where(func(c *Correction) bool { return !c.IsDraft() && c.HasItem(item) })

@@ -54,8 +54,12 @@ func TestCorrectedSteps(t *testing.T) {
 			{ID: "a", Points: c.a, Of: 3}, {ID: "b", Points: c.b, Of: 2},
 		}})
 		own := scoring.Result{Points: max(c.a+c.b-c.deduction, 0), Most: 5}
-		if got := correctSteps(own, string(verdict), Corrections{c.correction}); got != c.want || err != nil {
+		got, unprotected := correctSteps(own, string(verdict), Corrections{c.correction})
+		if got != c.want || err != nil {
 			t.Errorf("%s: %+v (%v), want %+v", c.name, got, err, c.want)
+		}
+		if unprotected.Below(got) != (c.name == "it does not lower") {
+			t.Errorf("%s: without protection, the result is %+v", c.name, unprotected)
 		}
 	}
 }

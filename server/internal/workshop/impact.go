@@ -18,8 +18,8 @@ type Impact struct {
 
 // GradeChange is a grade before and after a change.
 type GradeChange struct {
-	Name, Item    string
-	Before, After *Standing
+	Learner, Name, Item string
+	Before, After       *Standing
 }
 
 // AttemptChange is a person's exam clock before and after a change.
@@ -68,7 +68,7 @@ func (impact *Impact) add(tasks []string, was, now PersonState) {
 	for _, task := range tasks {
 		a, b := was.result(task), now.result(task)
 		if a.Points != b.Points || a.Graded() != b.Graded() {
-			impact.Grades = append(impact.Grades, GradeChange{was.Name, task, a, b})
+			impact.Grades = append(impact.Grades, GradeChange{was.ID, was.Name, task, a, b})
 		}
 		impact.Pending += bit(a.Pending || a.Waiting > 0)
 	}

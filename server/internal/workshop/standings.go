@@ -37,7 +37,8 @@ type Standing struct {
 	Refusal        string    // why the newest run was rejected, if no run counts
 
 	Unfinished bool // the best run was graded from saved inputs and did not pass
-	Pending    bool // saved inputs will be graded
+	Pending    bool // saved inputs will be graded, or a run will be graded again
+	Unverified bool // the latest inputs have no result yet
 	Failed     bool // a run could not be graded
 	HelpCost   int  // percent that the best run lost for hints and the solution
 	Hints      int  // distinct hints opened in all runs
@@ -93,6 +94,7 @@ func (all Standings) Of(learner, key string) *Standing {
 func (st *Standing) Add(run Submission) {
 	st.Tries += bit(!run.Unfinished)
 	st.Pending = st.Pending || run.Correction != nil && run.Correction.Waiting
+	st.Unverified = run.State == StateWaiting && run.Unfinished // runs are added in the order of their arrival
 	switch score := run.Score; {
 	case run.State == StateFailed:
 		st.Failed = true
@@ -143,7 +145,8 @@ func (w *Workshop) Withhold(results map[string]*Standing) {
 		if st := results[it.Key()]; st != nil && it.Kind == ExamItem && w.ExamWithheld() {
 			st.Credited = false // credit is not a submission
 			*st = Standing{
-				Tries: st.Tries, Waiting: st.Waiting, Pending: st.Pending, Withheld: st.Graded() || st.Held != nil || st.Tries > 0,
+				Tries: st.Tries, Waiting: st.Waiting, Pending: st.Pending, Unverified: st.Unverified,
+				Withheld: st.Graded() || st.Held != nil || st.Tries > 0,
 				SetAside: it.Sealed() && st.held[0] != nil,
 			}
 		}
@@ -245,12 +248,24 @@ func (st *Standing) Summary(most int, started bool) string {
 		say(st.NeedsReview(), "It counts if staff accept it")
 		say(!st.NeedsReview(), "Staff declined it")
 	}
-	say(st.Pending && !st.Passed && st.Waiting == 0, "Latest work saved, not verified yet")
+	say(st.Unverified && !st.Passed && st.Waiting == 0, "Latest work saved, not verified yet")
 	say(len(parts) == 0 && (started || st.Draft), inProgress)
 	return strings.Join(parts, ". ")
 }
 
 const inProgress = "In progress, saved"
+
+// SummaryWithoutGrade describes an item that has ended without a grade, which counts as 0. It is empty if there is a grade,
+// or if [Standing.Summary] has more to say.
+func (st *Standing) SummaryWithoutGrade(most int, started bool) string {
+	switch st.Summary(most, started) {
+	case "":
+		return "Not opened: 0 of " + Count(most, "point")
+	case inProgress:
+		return "No graded work: 0 of " + Count(most, "point")
+	}
+	return ""
+}
 
 // SummaryAfterExam is [Standing.Summary] for an exam task while no attempt is in progress.
 func (st *Standing) SummaryAfterExam(most int, started bool) string {

@@ -91,7 +91,8 @@ var access = []struct{ route, body, comes string }{
 	{"POST /class/w/{id}/exam/tasks/change", "remove=all", "/class/ /class/ /class/ /class/ 422 404 403 422"},
 	{"GET /class/w/{id}/grades/{learner}/kill-the-leader/report", "", staffRead},
 	{"GET /class/w/{id}/grades/{learner}/kill-the-leader/report/run.json?run={run}", "", staffRead},
-	{"GET /my/reports/exam-task", "", "/join done 403 done /join /join /join /join"}, // it records a view of the solution
+	{"GET /my/reports/exam-task", "", "/join page 403 page /join /join /join /join"},
+	{"POST /my/reports/exam-task/solution", "", "/join done 403 done /join /join /join /join"},
 	{"GET /my/reports/exam-task/run.json?run={exam-run}", "", "/join page 403 404 /join /join /join /join"},
 	{"POST /class/w/{id}/exam/results", "withhold=1", instructorsChange},
 	{"POST /class/w/{id}/announcements", "message=Hello", staffChange},

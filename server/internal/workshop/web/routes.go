@@ -186,6 +186,7 @@ var routes = []route{
 	{"GET", "/my/", workshop.RoleLearner, learnerweb.ShowMyWorkshop},
 	{"GET", "/my/everything.json", workshop.RoleLearner, learnerweb.ExportMyWork},
 	{"GET", "/my/reports/:exercise", workshop.RoleLearner, gradeweb.ShowMyReport},
+	{"POST", "/my/reports/:exercise/solution", workshop.RoleLearner, gradeweb.RevealInMyReport},
 	{"GET", "/my/reports/:exercise/run.json", workshop.RoleLearner, gradeweb.GetMyReportedRun},
 	{"POST", "/my/link", workshop.RoleLearner, learnerweb.CreateMyLink},
 	{"POST", "/my/delete", workshop.RoleLearner, peopleweb.EraseMyData},

@@ -308,6 +308,7 @@ func TestAPrivateTaskAppearsOnlyWhereItMust(t *testing.T) {
 	run = c.Grade().Rows[0].Cells[1].Best
 	search("after", "")
 	c.ReleaseExam()
+	ana.Do(303, "POST /my/reports/"+task+"/solution", "")
 	search("after the release", reports)
 	ExpectText(t, c.Page("/grades/"+ana.Learner+"/"+task+"/report"), "marker-text", "marker-secret-solution")
 }

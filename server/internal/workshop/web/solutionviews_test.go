@@ -123,12 +123,17 @@ func TestExportsMarkTheGradesThatFollowAViewing(t *testing.T) {
 func TestASolutionInAnExamReportMarksALaterAttempt(t *testing.T) {
 	c, drew, fixed, _ := poolExam(t)
 	ana := drew[0]
+	reveal := "POST /my/reports/" + fixed + "/solution"
 	ana.Save(startSealed(ana, fixed).Commands(2))
+	ana.Do(403, reveal, "")
 	proctor(c, "end")
 	c.Grade()
-	ExpectText(t, ana.Do(200, "GET /my/reports/"+fixed, ""), "A solution")
+	ExpectNoText(t, ana.Do(200, "GET /my/reports/"+fixed, ""), solutionText)
+	ana.Do(303, reveal, "")
+	ExpectText(t, ana.Do(200, "GET /my/reports/"+fixed, ""), solutionText)
 	ExpectNoText(t, c.Page("/grades.json"), "afterSolution")
 	c.Staff("/people/"+ana.Learner+"/exam", "attempts=1")
+	ana.Do(403, reveal, "")
 	ana.Do(200, examRoute, "{}")
 	ana.Save(startSealed(ana, fixed).Commands(FullMarks))
 	proctor(c, "end")

@@ -14,6 +14,7 @@ interface Withdrawal {
   readonly stepTitle?: string;
   readonly pool: boolean;
   readonly mayLower: boolean;
+  readonly pointsChanged?: boolean;
   readonly sent: string;
   readonly recent: boolean;
 }
@@ -66,8 +67,9 @@ function describe(notice: Notice): string {
   return `${effect(notice)} ${text.correctionReason(notice.reason)}`;
 }
 
-function describeWithdrawal({ kind, step, stepTitle }: Withdrawal): string {
-  return text.withdrawn[kind](step ? stepName(stepTitle) : text.thisTask);
+function describeWithdrawal({ kind, step, stepTitle, pointsChanged }: Withdrawal): string {
+  const what = text.withdrawn[kind](step ? stepName(stepTitle) : text.thisTask);
+  return pointsChanged ? `${what} ${text.pointsChanged}` : what;
 }
 
 function stepName(title: string | undefined): string {

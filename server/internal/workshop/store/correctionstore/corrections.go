@@ -149,12 +149,26 @@ func (s *Store) Undo(ctx context.Context, w *workshop.Workshop, id, task string)
 		if later := all.LatestBuiltOn(c); later != nil {
 			return "", workshop.Invalid("a later correction builds on this one (“%s”). Undo that one first", later.Reason)
 		}
-		if _, err := tx.Exec("UPDATE corrections SET undone = ? WHERE id = ?", s.db.Micros(), id); err != nil {
+		people, err := s.records.Regraded(ctx, tx, w, func() error {
+			_, err := tx.Exec("UPDATE corrections SET undone = ? WHERE id = ?", s.db.Micros(), id)
+			return err
+		})
+		if err != nil {
 			return "", err
 		}
-		_, err := tx.Exec("DELETE FROM regrades WHERE correction = ? AND state = 'waiting'", id)
+		for _, person := range people {
+			if _, err := tx.Exec("INSERT INTO undone_grades (learner, correction) VALUES (?, ?)", person, id); err != nil {
+				return "", err
+			}
+		}
+		_, err = tx.Exec("DELETE FROM regrades WHERE correction = ? AND state = 'waiting'", id)
 		return "Undid a correction of " + task + ". " + c.Describe() + ": " + c.Reason, err
 	})
+}
+
+// UndoneFor returns the IDs of the corrections whose undoing changed a person's points.
+func (s *Store) UndoneFor(ctx context.Context, l *workshop.Learner) ([]string, error) {
+	return s.db.SelectStrings(ctx, "SELECT correction FROM undone_grades WHERE learner IN "+sqldb.PersonEntries, l.ID)
 }
 
 // Discard deletes a draft with its regrades.

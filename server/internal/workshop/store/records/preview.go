@@ -59,6 +59,28 @@ func (s *Store) endPreview(ctx context.Context, tx *sql.Tx, workshopID string) (
 	return cmp.Or(err, errPreviewed)
 }
 
+// Regraded runs a change in a transaction, and returns the IDs of the people whose grades it has changed.
+func (s *Store) Regraded(ctx context.Context, tx *sql.Tx, w *workshop.Workshop, change func() error) ([]string, error) {
+	before, err := s.states(ctx, tx, w.ID, Everyone)
+	if err != nil {
+		return nil, err
+	}
+	if err := change(); err != nil {
+		return nil, err
+	}
+	after, err := s.states(ctx, tx, w.ID, Everyone)
+	if err != nil {
+		return nil, err
+	}
+	var people []string
+	for _, grade := range workshop.Compare(w.Tasks, before, after).Grades {
+		if grade.Before.Points != grade.After.Points {
+			people = append(people, grade.Learner)
+		}
+	}
+	return slices.Compact(people), nil
+}
+
 func (s *Store) states(ctx context.Context, db sqldb.Querier, workshopID string, scope Scope) ([]workshop.PersonState, error) {
 	w, err := LoadWorkshop(ctx, db, workshopID)
 	if err != nil {

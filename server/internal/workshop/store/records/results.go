@@ -22,6 +22,7 @@ func LoadStandings(
 	var run workshop.Submission
 	var override workshop.Mark
 	var key, progress string
+	var hasNewInputs bool
 	overrides := map[*workshop.Standing]workshop.Mark{}
 	for _, source := range []struct {
 		query string
@@ -36,9 +37,17 @@ func LoadStandings(
 			}
 		},
 	}, {
-		"SELECT learner, exercise FROM works WHERE grade_at > 0 AND learner IN {entries}",
-		[]any{&key},
-		func(l *workshop.Learner) { all.Of(l.ID, key).Pending = rules.GradesUnfinished(key) },
+		// A change by staff also schedules runs whose inputs all have a result.
+		`SELECT learner, exercise, NOT EXISTS (SELECT 1 FROM submissions AS s
+			WHERE s.learner = works.learner AND s.exercise = works.exercise AND s.sent >= works.typed)
+		FROM works WHERE grade_at > 0 AND learner IN {entries}`,
+		[]any{&key, &hasNewInputs},
+		func(l *workshop.Learner) {
+			if st := all.Of(l.ID, key); rules.GradesUnfinished(key) {
+				st.Pending = true
+				st.Unverified = st.Unverified || hasNewInputs
+			}
+		},
 	}, {
 		"SELECT learner, item, substr(body, 1, 10) FROM drafts WHERE learner IN {entries}",
 		[]any{&key, &progress},

@@ -31,9 +31,6 @@ func (s *Store) Assignment(
 		variant, seed := e.ForEntry(l, cmp.Or(attempt, l.EntryID()))
 		return variant, seed, nil
 	}
-	if err := s.TakeSeat(ctx, l); err != nil {
-		return nil, 0, err
-	}
 	rows, err := sqldb.SelectAll(ctx, s.db.Read, func(number *uint64) []any { return []any{number} },
 		"SELECT DISTINCT incident FROM submissions WHERE learner IN "+sqldb.PersonEntries+
 			" AND exercise = ?2 AND (unfinished = 0 OR debriefed = 1)", l.ID, e.ID)

@@ -35,6 +35,7 @@ type ItemProgress struct {
 
 	Heading   string             `json:"-"` // on the first item of a section
 	ExamState workshop.ExamState `json:"-"` // on the first task of the exam
+	Zero      string             `json:"-"` // replaces Status once the item has ended without a grade
 	Missing   bool               `json:"-"` // from the server's course
 	Dates     scoring.Window     `json:"-"`
 	Result    *workshop.Standing `json:"-"` // it may not be released yet
@@ -92,8 +93,15 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 			line.Status = st.SummaryAfterExam(it.Points, slices.Contains(started, it.Key()))
 			line.Report = handler.Unless(w.ExamWithheld(), "/my/reports/"+it.ID+"?learner="+l.EntryID())
 		}
-		if it.Kind != workshop.ExamItem && (st.Graded() || st.Tries > 0) && len(w.Corrections.Of(it.Key(), "")) > 0 && !it.edition.Script {
+		if it.Kind != workshop.ExamItem && (st.Graded() || st.Tries > 0) && len(w.Corrections.EverApplied(it.Key())) > 0 && !it.edition.Script {
 			line.Report = "/my/reports/" + it.ID + "?learner=" + l.EntryID()
+		}
+		ended := dates.Closed(c.Store.Now())
+		if it.Kind == workshop.ExamItem {
+			ended = (ended || over) && !w.ExamWithheld()
+		}
+		if ended && it.Kind != workshop.LessonItem {
+			line.Zero = st.SummaryWithoutGrade(it.Points, slices.Contains(started, it.Key()))
 		}
 		if s := w.Section(it.Section); s != nil && (i == 0 || items[i-1].Section != s.ID) {
 			line.Heading = s.Title

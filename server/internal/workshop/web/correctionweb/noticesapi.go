@@ -3,6 +3,7 @@ package correctionweb
 import (
 	"errors"
 	"net/http"
+	"slices"
 	"time"
 
 	"quorumlab/grader"
@@ -35,6 +36,8 @@ type notice struct {
 	Reason    string `json:"reason,omitempty"`
 	Recent    bool   `json:"recent"`
 
+	PointsChanged bool `json:"pointsChanged,omitempty"` // by a withdrawal
+
 	Sent time.Time `json:"sent"`
 }
 
@@ -51,6 +54,10 @@ func GetCorrections(c *handler.Call) error {
 		return err
 	}
 	inExam := w.TaskBlocked(now, l, attempts) == nil
+	changedPoints, err := c.Store.Corrections.UndoneFor(c.Ctx(), l)
+	if err != nil {
+		return err
+	}
 	tasks := []correctedTask{}
 	for _, it := range w.Items {
 		var attempt workshop.ExamAttempt
@@ -102,6 +109,8 @@ func GetCorrections(c *handler.Call) error {
 				// The reason is omitted, because it may be why staff undid the correction.
 				n.ID += "-withdrawn" // the learner may have dismissed the original notice
 				n.Sent = one.Undone
+				// It would tell a candidate how well they are doing. Exam tasks are listed at no other time.
+				n.PointsChanged = !inExam && slices.Contains(changedPoints, one.ID)
 				n.Recent = isRecent(n.Sent)
 				task.Withdrawn = append(task.Withdrawn, n)
 			}

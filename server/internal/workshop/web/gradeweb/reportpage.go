@@ -36,6 +36,10 @@ type report struct {
 	}
 	StepPoints  int
 	Corrections workshop.Corrections // of the task, if the learner has had it
+	Withdrawn   workshop.Corrections
+	Outranks    bool // Run counts, although a later one earned less
+
+	OffersSolution bool // the learner may view it, but has not yet
 
 	Explain  template.HTML // set with the solution
 	Solution string
@@ -88,6 +92,11 @@ func loadReport(c *handler.Call, w *workshop.Workshop, l *workshop.Learner) (*re
 	r.Attempt = 1 + slices.IndexFunc(rules.AttemptsOf(l), func(a workshop.ExamAttempt) bool { return a.ID == attempt })
 	describeTask(c, r, attempt)
 	r.Corrections = w.Corrections.Of(e.ID, attempt)
+	r.Withdrawn = w.Corrections.Withdrawn(e.ID, attempt)
+	if r.Run != nil && r.Run.ID == r.Standing.Best {
+		latest := r.Runs[0]
+		r.Outranks = latest.State == workshop.StateJudged && latest.Score.Counts && latest.Score.Points < r.Run.Score.Points
+	}
 	return r, nil
 }
 
@@ -195,7 +204,7 @@ func loadMyReport(c *handler.Call) (r *report, solutions bool, err error) {
 	if err != nil {
 		return nil, false, err
 	} else if it.Kind != workshop.ExamItem {
-		if len(w.Corrections.Of(it.ID, "")) == 0 { // the exercise's page has the same result
+		if len(w.Corrections.EverApplied(it.ID)) == 0 { // the exercise's page has the same result
 			return nil, false, workshop.ErrNone
 		}
 		r, err = loadReport(c, w, l)
@@ -214,15 +223,28 @@ func ShowMyReport(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
-	if solutions && r.variant != nil {
-		// Staff can still allow another attempt. If the view cannot be stored, the rest of the report is shown.
-		solutions = c.Store.Work.RecordSolutionView(c.Ctx(), r.Learner, r.Edition.ID) == nil
-	}
+	r.OffersSolution = solutions && r.variant != nil && !r.Standing.Solution
 	r.Query = "learner=" + r.Learner.EntryID()
 	if r.Back = c.Subpath() + "/my/?" + r.Query; r.Run != nil {
 		r.Replay = replayAddress(c.Server, r.Query+"&class=1", r.Edition.ID, r.Run.ID)
 	}
-	return renderReport(c, r, solutions)
+	return renderReport(c, r, solutions && r.Standing.Solution)
+}
+
+// RevealInMyReport records a view of an exam task's solution, which its report then has. Staff can still allow another
+// attempt, whose grade must be marked.
+func RevealInMyReport(c *handler.Call) error {
+	r, solutions, err := loadMyReport(c)
+	if err != nil {
+		return err
+	} else if !solutions {
+		return handler.Forbidden(workshop.Invalid("the solution is not available"))
+	}
+	if err := c.Store.Work.RecordSolutionView(c.Ctx(), r.Learner, r.Edition.ID); err != nil {
+		return err
+	}
+	query := url.Values{"learner": {r.Learner.EntryID()}, "run": {c.QueryParam("run")}}
+	return c.Redirect(http.StatusSeeOther, "/my/reports/"+r.Edition.ID+"?"+query.Encode()+"#solution")
 }
 
 // GetReportedRun responds with what the page of a replay needs. Staff can also name a saved run that is not graded.

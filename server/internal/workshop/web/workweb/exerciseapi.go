@@ -69,6 +69,11 @@ func loadAssignment(c *handler.Call, e *workshop.Edition) (*assignment, error) {
 	if e.Exam {
 		a.explained = a.blocked == nil && w.SolutionCost == 0 || passed && !w.ExamWithheld()
 	}
+	if e.DealsIncidents() {
+		if err := c.Store.Work.TakeSeat(c.Ctx(), l); err != nil {
+			return nil, err
+		}
+	}
 	if number := c.QueryParam("incident"); number != "" { // a debrief is about one that has ended
 		a.seed, _ = strconv.ParseUint(number, 10, 64) // no incident has the number 0
 		if a.Variant = e.VariantWithSeed(l, "", a.seed); a.Variant == nil || !e.DealsIncidents() {

@@ -43,3 +43,10 @@ WHERE EXISTS (SELECT 1 FROM help WHERE help.learner = works.learner AND help.exe
 -- See type Submission. Stored runs have no incident, so no debrief changes their grades.
 ALTER TABLE submissions ADD COLUMN incident BIGINT NOT NULL DEFAULT 0;
 ALTER TABLE submissions ADD COLUMN debriefed BIGINT NOT NULL DEFAULT 0;
+
+-- The people whose points changed when staff undid a correction. Later work makes that impossible to calculate.
+CREATE TABLE undone_grades (
+    learner    TEXT NOT NULL REFERENCES learners (id) ON DELETE CASCADE,
+    correction TEXT NOT NULL REFERENCES corrections (id) ON DELETE CASCADE,
+    PRIMARY KEY (learner, correction)
+);
