@@ -72,10 +72,10 @@ function drop(page: Page, recording: string): Promise<void> {
   }, recording);
 }
 
-async function showSolution(page: Page): Promise<void> {
+async function showSolution(page: Page, result: string): Promise<void> {
   await button(page, "Show the solution").click();
   await page.getByRole("button", { name: "Show it" }).click();
-  await panel(page).getByText("func increment").waitFor();
+  await panel(page).getByText(result).waitFor();
 }
 
 test("a learner's own recording counts, and nothing else does", async (t) => {
@@ -96,6 +96,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await learner.locator(`a[href*="/exercises/${ID}/"]`).click();
   const assignment = await download(learner, "Download the assignment", server.dir);
   await panel(learner).getByText(`quorumlab up --exercise ${ID}.assignment.json -- go run .`).waitFor();
+  await panel(learner).getByText("The solution is available once you pass.").waitFor();
   const [own, other] = await Promise.all([solve(assignment, join(server.dir, "own.json")), alone]);
 
   // Alone.
@@ -119,7 +120,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await panel(solo).getByText("This recording passes, with 5 of 5 points.").waitFor();
   await solo.locator(".verdict.is-passed").waitFor();
   assert.equal((await progress(solo)).passed, true);
-  await showSolution(solo);
+  await showSolution(solo, "not available while a workshop on this server uses this exercise");
   assert.deepEqual(await inBothThemes(solo), []);
   await open(solo, changed(other, { inputs: inputs.slice(0, 1), ticks: 1 }), "ends before the exercise has a result");
   assert.equal((await progress(solo)).attempts, 1);
@@ -159,7 +160,7 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
     .getByText(/In your workshop: .*(Submitted, waiting for verification|verified: )/)
     .waitFor();
   await learner.setViewportSize(wide);
-  await showSolution(learner);
+  await showSolution(learner, "func increment");
   assert.deepEqual(await inBothThemes(learner), []);
   assert.deepEqual(uploads, [`/api/v1/class/runs/${ID}`]);
   assert.equal(await savedRun(learner, ID), undefined);
@@ -173,5 +174,5 @@ test("a learner's own recording counts, and nothing else does", async (t) => {
   await instructor.getByRole("link", { name: "Watch the run" }).click();
   await instructor.locator(".moment", { hasText: "Passed" }).waitFor();
   assert.equal(await progress(instructor), undefined);
-  ignoreComplaints(visit);
+  ignoreComplaints(visit, "status of 403");
 });

@@ -47,7 +47,7 @@ test("a workshop's incident moves to another device, follows the rules, and open
 
   const seed = async () => (await savedRun(phone, "on-call-easy"))?.seed;
   const first = await seed();
-  await press(phone, "Try again");
+  await press(phone, "New incident");
   await phone.getByRole("dialog").getByRole("button", { name: "Page me" }).click();
   await press(phone, /^Show hint 1/);
   await press(phone, "Open the hint");

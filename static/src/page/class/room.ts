@@ -101,12 +101,15 @@ export function forgetAssignments(): void {
   assignments.clear();
 }
 
+/** The server has a solution, but does not give it out. The message says why. */
+export class SolutionRefused extends Error {}
+
 /** Fetches a solution, which the server records. Rejects with the server's reason. */
 export async function viewSolution(id: string, incident?: number): Promise<string> {
   await flush(); // earlier work must not be charged for it
   const { body, error } = await request<{ solution: string }>(`solutions/${id}${incidentQuery(incident)}`, {});
   if (body === null) {
-    throw new Error(error?.message);
+    throw error?.definite ? new SolutionRefused(error.message) : new Error(error?.message);
   }
   return body.solution;
 }

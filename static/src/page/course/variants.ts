@@ -6,10 +6,11 @@ import { personal } from "../../core/personal.ts";
 import type { ExerciseSource } from "../../core/protocol.ts";
 import type { World } from "../../core/recording.ts";
 import { currentText } from "../class/corrected.ts";
-import { assigned, viewSolution } from "../class/room.ts";
+import { assigned, SolutionRefused, viewSolution } from "../class/room.ts";
 import { itemOf } from "../class/status.ts";
 import type { ExerciseConfig } from "../config.ts";
 import { linked } from "../site.ts";
+import { strings } from "../strings.ts";
 
 export interface Variant {
   readonly sha256: string;
@@ -82,15 +83,27 @@ export async function solutionOf(config: ExerciseConfig, who: string): Promise<s
     return viewSolution(config.id);
   }
   const { variant } = await variantFor(config, who);
-  if (variant !== null) {
-    return variant.solution;
+  if (variant?.solution === "") {
+    throw new SolutionRefused(strings.solutionClosed);
   }
-  const response = await fetch(config.solution);
+  return variant?.solution ?? publicSolution(config);
+}
+
+/** Fetches the site's solution, which a server refuses while one of its workshops has the exercise. */
+export async function publicSolution({ solution }: ExerciseConfig): Promise<string> {
+  const response = await fetch(solution);
+  if (response.status === 403) {
+    throw new SolutionRefused(strings.solutionClosed);
+  }
   if (!response.ok) {
-    throw new Error(`${config.solution}: ${response.status} ${response.statusText}`);
+    throw new Error(`${solution}: ${response.status} ${response.statusText}`);
   }
   return response.text();
 }
+
+/** Tells the learner why a solution did not arrive. */
+export const solutionProblem = (error: unknown): string =>
+  error instanceof SolutionRefused ? error.message : strings.solutionFailed;
 
 /** showOwnTasks shows somebody's own tasks where the page has those of nobody in particular. */
 export async function showOwnTasks(exercises: readonly ExerciseConfig[], who: string): Promise<void> {

@@ -60,7 +60,11 @@ export function DebriefView(props: Props) {
           <Button label={text.next} kind="is-main" act={() => shift.leave()} />
         )}
         <Button label={text.exportPostmortem} act={() => exportPostmortem(props)} />
-        <Button label={text.again} kind="is-quiet" act={() => shift.repeat(identity.number)} />
+        <Button
+          label={shift.workshop ? text.newIncident : text.again}
+          kind="is-quiet"
+          act={() => shift.repeat(identity.number)}
+        />
       </div>
       <Problem message={shift.problem.value} />
     </>

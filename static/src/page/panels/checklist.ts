@@ -10,6 +10,7 @@ import { steadyStatus } from "../class/outbox.ts";
 import { allowed, isAssigned } from "../class/room.ts";
 import type { ExerciseConfig, LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
+import { solutionProblem } from "../course/variants.ts";
 import type { Lab } from "../lab.ts";
 import type { ExerciseProgress } from "../progress.ts";
 import { keepAttempt, onProgress, readProgress } from "../storage.ts";
@@ -110,10 +111,11 @@ export class Checklist {
     if (!sure) {
       return;
     }
-    const script = await this.actions.solution().catch(() => null);
-    if (script === null) {
-      this.problem.value = strings.solutionFailed;
-    } else if (await this.start()) {
+    const script = await this.actions.solution().catch((error: unknown) => {
+      this.problem.value = solutionProblem(error);
+      return null;
+    });
+    if (script !== null && (await this.start())) {
       this.lab.input({ type: "reveal" });
       this.actions.play(script);
     }

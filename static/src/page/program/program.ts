@@ -11,6 +11,7 @@ import { enqueue } from "../class/outbox.ts";
 import { type Assigned, allowed, assigned, isAssigned, viewSolution } from "../class/room.ts";
 import type { ExerciseConfig, ProgramConfig } from "../config.ts";
 import { ask, tell } from "../course/dialog.ts";
+import { publicSolution, solutionProblem } from "../course/variants.ts";
 import type { Lab } from "../lab.ts";
 import type { Checklist } from "../panels/checklist.ts";
 import { plainText } from "../panels/code.tsx";
@@ -90,14 +91,14 @@ export class Program {
   }
 
   async showSolution(): Promise<void> {
-    const { id, solution } = this.exercise;
+    const { id } = this.exercise;
     const cost = this.assigned ? ` ${strings.solutionCost(allowed(id).solutionCost)}` : "";
     if (await ask({ title: text.solutionTitle, text: text.solutionText + cost, yes: text.solutionYes })) {
       this.problem.value = "";
       try {
-        this.solution.value = await (this.assigned ? viewSolution(id) : fetchText(solution));
-      } catch {
-        this.problem.value = strings.solutionFailed;
+        this.solution.value = await (this.assigned ? viewSolution(id) : publicSolution(this.exercise));
+      } catch (error) {
+        this.problem.value = solutionProblem(error);
       }
     }
   }

@@ -112,6 +112,7 @@ export const course = {
   revealYes: "Play it",
   yours: (who: string, words: boolean) => `For ${who}: your course ID determines the ${words ? "names, values and initial leader" : "initial leader"}`,
   exerciseFailed: "The exercise could not load. Check your connection and try again.",
+  solutionClosed: "The solution is not available while a workshop on this server uses this exercise.",
   solutionFailed: "The solution could not load. Check your connection and try again.",
 
   // Playback of a solution.

@@ -87,6 +87,7 @@ const own = inLocale({
   exportPostmortem: "Export postmortem",
   next: "Next incident",
   again: "Try again",
+  newIncident: "New incident",
 
   reference: "Reference repair",
   referenceRunning: "Running the reference repair in a second simulation…",
