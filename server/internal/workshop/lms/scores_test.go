@@ -101,6 +101,20 @@ func TestARegradeAndItsUndoReachTheLMS(t *testing.T) {
 	})
 }
 
+func TestAWorkshopFromTheLMSWithholdsSolutions(t *testing.T) {
+	c := newCampus(t, ltitest.Moodle).connect(ExerciseA)
+	view := func(points int) *Browser {
+		b := c.earn("one", ExerciseA, points)
+		c.settle(0)
+		return b.Navigate("POST", "/api/v1/class/solutions/"+ExerciseA, "application/json", "{}")
+	}
+	view(4).Expect(422, "once you have passed")
+	view(FullMarks).Expect(200)
+	if cost := c.workshop().SolutionCost; cost != 100 {
+		t.Errorf("a solution costs %d%%", cost)
+	}
+}
+
 func TestARunbookIsGradedInTheLMS(t *testing.T) {
 	c := newCampus(t, ltitest.Moodle).connect(runbook)
 	b := c.launch(c.browser(), "one", runbook)

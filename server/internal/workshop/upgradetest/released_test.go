@@ -94,6 +94,18 @@ func extends(got, released string) bool {
 	})
 }
 
+func TestAStoredWorkshopKeepsItsSolutionsOpen(t *testing.T) {
+	s := OpenStore(t, ReleasedData(t))
+	w, err := s.Records.WorkshopByID(t.Context(), ReleasedWorkshop)
+	NoError(t, err)
+	if !w.Solutions || w.WithholdSolutions || w.SolutionCost != 0 {
+		t.Errorf("the settings are %+v", w.Rules)
+	}
+	if played := Column(t, s, "SELECT exercise FROM works WHERE revealed = 1"); !slices.Equal(played, []string{"put-and-get"}) {
+		t.Errorf("the runs that play a solution are of %q", played)
+	}
+}
+
 func TestWorkshopOfC7c4cfd(t *testing.T) {
 	site := serveSample(t, OpenStore(t, ReleasedData(t)))
 	instructor, workshop := newBrowser(t, site), "/class/w/"+ReleasedWorkshop
