@@ -160,6 +160,8 @@ test("a sealed task has one run across an offline pause and two devices, and a r
   await result.filter({ hasNotText: "waiting for verification" }).waitFor({ timeout: 240_000 });
   await inspect(phone, "result");
   await phone.getByRole("link", { name: "Open the report on Task 1" }).click();
+  await press(phone, "Show a solution");
+  await phone.getByRole("heading", { name: "A solution" }).waitFor();
   const report = await phone.locator(".run-report").innerText();
   assert.match(report, /Set vault to open.*The vault is open.*5 of 5.*A member was stopped.*−2.*put vault open\s+OK/s);
   await inspect(phone, "report");

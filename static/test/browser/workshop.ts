@@ -180,7 +180,10 @@ export async function typeLines(page: Page, ...lines: string[]): Promise<void> {
 }
 
 /** Returns the server's copy of the learner's current run. */
-export function savedRun(page: Page, id: string): Promise<{ lab: string; seed: number; inputs: unknown[] } | undefined> {
+export function savedRun(
+  page: Page,
+  id: string,
+): Promise<{ lab: string; seed: number; inputs: unknown[] } | undefined> {
   return page.evaluate(async (path) => {
     const response = await fetch(path);
     return response.status === 200 ? (await response.json()).recording : undefined;
