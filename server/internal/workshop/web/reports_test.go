@@ -96,13 +96,14 @@ func TestVerifiedWorkIsNotCalledUnverified(t *testing.T) {
 
 func TestTheFinalListHasPointsForTasksWithoutWork(t *testing.T) {
 	const none = "0 of 6 points"
-	c := NewCourse(t, "exam=1&sealed=1&withhold-exam=1&"+examSettings)
+	c := NewSealedCourse(t, "withhold-exam=1&"+examSettings)
 	ana, ben := c.NewClient().Join("Ana"), c.NewClient().Join("Ben")
 	ana.Do(200, examRoute, "{}")
 	proctor(c, "end")
 	ExpectNoText(t, ana.Do(200, "GET /my/", ""), none)
-	c.Staff("/exam/results", "")
+	c.ReleaseExam()
 	ExpectText(t, ana.Do(200, "GET /my/", ""), "Not opened: "+none)
+	c.Staff("/people/"+ben.Learner+"/until", "until="+c.In(time.Hour))
 	ExpectNoText(t, ben.Do(200, "GET /my/", ""), "Not opened") // he can still take it
 
 	c = NewCourse(t, "closes=2030-01-08T09:00&task="+ExerciseA+"&task="+ExerciseB)

@@ -18,6 +18,7 @@ CREATE TABLE learner_devices (
     device  TEXT NOT NULL,
     PRIMARY KEY (learner, device)
 );
+
 -- What has yet to be erased from the copies in the data directory; see copyerasure.go.
 ALTER TABLE pending_erasures ADD COLUMN workshop TEXT NOT NULL DEFAULT ''; -- '': only the database file is left to rewrite
 ALTER TABLE pending_erasures ADD COLUMN entry TEXT NOT NULL DEFAULT '';    -- '': the whole workshop
@@ -31,6 +32,7 @@ UPDATE instructors SET assistant = 1 WHERE password = ''
 UPDATE instructors SET assistant = 1 WHERE id IN (
     SELECT who FROM changes JOIN instructors AS account ON account.id = who
     WHERE what LIKE '% joined as %' AND made - account.created BETWEEN 0 AND 1000000);
+
 -- See type Rules. Stored workshops continue to show their solutions from the start.
 ALTER TABLE workshops ADD COLUMN withhold_solutions BIGINT NOT NULL DEFAULT 0;
 
