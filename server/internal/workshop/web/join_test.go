@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"net/http"
 	"regexp"
 	"strings"
 	"testing"
@@ -77,4 +78,25 @@ func TestInvitations(t *testing.T) {
 	NoError(t, err)
 	c.Staff("/staff/remove", "member="+members[1].ID)
 	kim.Do(404, "GET "+board, "")
+}
+
+func TestAnotherSiteCannotSwitchALearnerToItsOwnLink(t *testing.T) {
+	room := NewRoom(t, PassAll)
+	_, code := room.NewInstructor("Ada").NewWorkshop("Course", ExerciseA)
+	_, page := room.NewVisitor().SendForm("/join", "code", code, "name", "Eve")
+	link := personalLink.FindString(page)
+	open := func(v *Visitor, site string) string {
+		request, err := http.NewRequest("GET", room.URL+link, nil)
+		NoError(t, err)
+		request.Header.Set("Sec-Fetch-Site", site)
+		_, page := v.Read(v.Do(request))
+		return page
+	}
+	ben := room.NewVisitor()
+	ben.SendForm("/join", "code", code, "name", "Ben")
+	ExpectText(t, open(ben, "cross-site"), "Switch to Eve?")
+	_, page = ben.Visit("/my/")
+	ExpectText(t, page, "You are Ben")
+	ExpectText(t, open(ben, "same-origin"), "You are Eve")
+	ExpectText(t, open(room.NewVisitor(), "cross-site"), "You are Eve") // as from an email
 }

@@ -55,11 +55,8 @@ func Join(c *handler.Call) error {
 	request := workshop.JoinRequest{
 		Name: c.FormValue("name"), Identifier: c.FormValue("identifier"), SomeoneElse: c.FormValue("new") != "",
 	}
-	for _, entry := range c.Session.Entries {
-		l, err := c.Store.Records.Learner(c.Ctx(), entry)
-		if err == nil && l.Workshop == w.ID && l.EntryNamed(sheet.Clean(request.Name)) != "" {
-			return c.Redirect(http.StatusSeeOther, "/my/?learner="+entry)
-		}
+	if l := personInBrowser(c, w.ID); l != nil && l.EntryNamed(sheet.Clean(request.Name)) != "" {
+		return c.Redirect(http.StatusSeeOther, "/my/?learner="+l.EntryID())
 	}
 	if w.SignInOnly && c.SignIn != nil {
 		return sendToProvider(c, "code", w.Code)
@@ -84,6 +81,11 @@ func SignInByLink(c *handler.Call) error {
 	} else if err != nil {
 		return err
 	}
+	if current := personInBrowser(c, l.Workshop); current != nil && current.ID != l.ID && isFromAnotherSite(c) {
+		// The site could otherwise have this learner work under its own name without noticing.
+		return c.RenderPage(http.StatusOK, "link-switch", "Switch to "+l.Name+"?",
+			handler.View{"Current": current, "Learner": l, "Word": c.Param("word")})
+	}
 	if err := c.Store.People.AdmitByLink(c.Ctx(), l, c.Param("word")); err != nil {
 		return err
 	}
@@ -94,4 +96,19 @@ func SignInByLink(c *handler.Call) error {
 		return c.RenderPage(http.StatusOK, "link-sign-in", "Sign in", handler.View{"Learner": l, "Workshop": w, "Word": c.Param("word")})
 	}
 	return Enter(c, workshop.Person{Learner: l}, "/my/")
+}
+
+// personInBrowser returns whom the browser is signed in as in a workshop, or nil.
+func personInBrowser(c *handler.Call, workshopID string) *workshop.Learner {
+	for _, entry := range c.Session.Entries {
+		if l, err := c.Store.Records.Learner(c.Ctx(), entry); err == nil && l.Workshop == workshopID {
+			return l
+		}
+	}
+	return nil
+}
+
+func isFromAnotherSite(c *handler.Call) bool {
+	site := c.Request().Header.Get("Sec-Fetch-Site")
+	return site == "cross-site" || site == "same-site"
 }
