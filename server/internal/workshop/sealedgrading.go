@@ -18,6 +18,7 @@ const (
 	FinalRun    RunRole = "final"    // the main run as the attempt left it
 	FlaggedRun  RunRole = "flagged"  // the same, with inputs that may have been entered while the exam was stopped
 	EarlierRun  RunRole = "earlier"  // the main run at a deadline, after which its work is worth less
+	DueRun      RunRole = "due"      // the same, as the attempt ended. The learner was told that it counts, so no date replaces it
 	SideRun     RunRole = "side"     // any other run; it counts only if staff accept it
 	DroppedRun  RunRole = "dropped"  // a flagged run that staff declined; the main run has continued without that work
 	ReplacedRun RunRole = "replaced" // it has been continued since, and is neither counted nor listed
@@ -32,7 +33,8 @@ type RunToGrade struct {
 	Role     RunRole
 }
 
-// ToGrade returns the runs to grade once the attempt has ended. Any others that were graded earlier are replaced.
+// ToGrade returns the runs to grade once the attempt has ended. The main run is first. Any others that were graded
+// earlier are replaced, except a [DueRun].
 func (t TaskRuns) ToGrade(policy *scoring.Policy, attempt string) (all []RunToGrade) {
 	add := func(source *SavedRun, n int, role RunRole) {
 		if rec := t.upTo(source, n); n > 1 { // the first input only loads the exercise

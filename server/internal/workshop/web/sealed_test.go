@@ -130,6 +130,22 @@ func TestADueDateWithinASealedAttempt(t *testing.T) {
 	ana.Save(earn(run, 2))
 	proctor(c, "end")
 	c.ExpectTotal(4)
+	c.Staff("/people/"+ana.Learner+"/until", "until="+c.In(time.Hour))
+	c.ExpectTotal(4) // she was told that her earlier work keeps its points
+	c.Staff("/settings", sealedSettings)
+	c.ExpectTotal(4)
+}
+
+func TestADueDateSetByMistakeLeavesNoGradeBehind(t *testing.T) {
+	c, ana, _, run := sealedExam(t, sealedSettings)
+	ana.Save(earn(run, 4))
+	c.Wait(2 * time.Minute)
+	between := c.In(-time.Minute)
+	ana.Save(earn(run, 2))
+	proctor(c, "end")
+	c.ExpectTotal(2)
+	c.Staff("/settings", sealedSettings+"&due="+between)
+	c.ExpectTotal(4)
 	c.Staff("/settings", sealedSettings)
 	c.ExpectTotal(2)
 }

@@ -67,11 +67,13 @@ func (s *Store) submitSealed(
 			return err
 		}
 		task := []any{l.ID, e.ID, attempt}
-		_, err = tx.Exec("UPDATE submissions SET role = ?4 WHERE "+OfTask, append(task, string(workshop.ReplacedRun))...)
+		const replaceable = " AND role <> '" + string(workshop.DueRun) + "'"
+		_, err = tx.Exec("UPDATE submissions SET role = ?4 WHERE "+OfTask+replaceable, append(task, string(workshop.ReplacedRun))...)
 		if err != nil {
 			return err
 		}
-		for _, wanted := range stored.ToGrade(policy, attempt) {
+		justEnded := false // otherwise staff have changed a date or a decision since
+		for i, wanted := range stored.ToGrade(policy, attempt) {
 			run, err := workshop.NewSealedUpload(wanted.Entry, wanted.Recording, e, variant, attempt)
 			if err != nil {
 				return err
@@ -79,11 +81,17 @@ func (s *Store) submitSealed(
 			var graded int
 			err = tx.QueryRow("SELECT count(*) FROM submissions WHERE "+OfTask+" AND trace = ?4", append(task, run.Trace)...).
 				Scan(&graded)
+			if i == 0 {
+				justEnded = graded == 0
+			}
+			if justEnded && wanted.Role == workshop.EarlierRun {
+				wanted.Role = workshop.DueRun
+			}
 			if err == nil && graded == 0 {
 				_, err = s.InsertSubmission(tx, run, sqldb.MicrosOf(wanted.Received))
 			}
 			if err == nil {
-				_, err = tx.Exec("UPDATE submissions SET role = ?5 WHERE "+OfTask+" AND trace = ?4",
+				_, err = tx.Exec("UPDATE submissions SET role = ?5 WHERE "+OfTask+" AND trace = ?4"+replaceable,
 					append(task, run.Trace, string(wanted.Role))...)
 			}
 			if err != nil {

@@ -12,6 +12,8 @@ UPDATE learners SET invited = 1 WHERE seen = 0;
 UPDATE learners SET admitted = 1 WHERE id IN (SELECT learner FROM learner_identities) OR seen > 0 AND workshop IN
     (SELECT workshop FROM tasks JOIN workshops ON id = workshop WHERE kind = 'exam' AND removed = 0 AND exam_undated = 0);
 
+UPDATE submissions SET role = 'due' WHERE role = 'earlier'; -- see type RunRole
+
 -- The browsers in which an entry has signed in. Unlike memberships, they outlast signing out.
 CREATE TABLE learner_devices (
     learner TEXT NOT NULL REFERENCES learners (id) ON DELETE CASCADE,
