@@ -121,6 +121,7 @@ func headless(text string, tries []rune) (*table, error) {
 	default:
 		t.note(first, "there is no header, so the names start on this line")
 		t.namesAndAddresses()
+		t.splitNames()
 	}
 	return t, nil
 }

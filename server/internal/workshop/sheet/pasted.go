@@ -50,7 +50,7 @@ func recipients(text string) *table {
 			t.rows = append(t.rows, row{i + 1, []string{name, Clean(match[2])}})
 		}
 		for rest := range strings.SplitSeq(mailbox.ReplaceAllString(line, ";"), ";") {
-			if rest = Clean(rest); strings.Contains(rest, "@") {
+			if rest = Clean(rest); strings.Contains(rest, "@") && !trailingAddress.MatchString(rest) {
 				t.rows = append(t.rows, row{i + 1, []string{"", rest}})
 			} else if rest != "" {
 				t.rows = append(t.rows, row{i + 1, []string{rest}})
@@ -58,5 +58,40 @@ func recipients(text string) *table {
 		}
 	}
 	t.all = t.rows
+	t.splitNames()
 	return t
+}
+
+// A list that someone typed can have an address or an ID after some of its names. A shorter number could be a year.
+var (
+	trailingAddress = regexp.MustCompile(`^([^@]*\pL[^@]*?)[ ,;(<–-]* [(<]?([^\s@<>(),;|"]+@[^\s@<>(),;|"]+)[)>]?$`)
+	trailingID      = regexp.MustCompile(`^([^@]*\pL[^@]*?)(?:[,;] ?| \()(\d{5,}|[A-Za-z]{1,3}\d{3,})\)?$`)
+)
+
+// splitNames moves addresses and IDs out of the names of a table that has no other columns. Learners could otherwise
+// neither match their name, nor prove that it is theirs.
+func (t *table) splitNames() {
+	name, hasNames := t.columns[fullName]
+	address, hasAddresses := t.columns[EmailAddress]
+	if !hasNames || t.doubt != nil {
+		return
+	}
+	var rows []row
+	found := false
+	for _, r := range t.rows {
+		cells := []string{r.cell(name), "", ""}
+		if hasAddresses {
+			cells[1] = r.cell(address)
+		}
+		if match := trailingAddress.FindStringSubmatch(cells[0]); match != nil && cells[1] == "" {
+			cells[0], cells[1], found = match[1], match[2], true
+		}
+		if match := trailingID.FindStringSubmatch(cells[0]); match != nil {
+			cells[0], cells[2], found = match[1], match[2], true
+		}
+		rows = append(rows, row{r.line, cells})
+	}
+	if found {
+		t.all, t.rows, t.columns = rows, rows, map[string]int{fullName: 0, EmailAddress: 1, IDNumber: 2}
+	}
 }

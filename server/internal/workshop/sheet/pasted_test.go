@@ -81,3 +81,24 @@ func TestAnImportRepairsMisreadNames(t *testing.T) {
 		}
 	}
 }
+
+func TestAddressesAndIDsAfterTypedNames(t *testing.T) {
+	for line, want := range map[string]string{
+		"Zoë Sample, z@x.org":         "Zoë Sample//z@x.org",
+		"Zoë Sample z@x.org":          "Zoë Sample//z@x.org",
+		"Zoë Sample (z@x.org)":        "Zoë Sample//z@x.org",
+		"Zoë Sample - z@x.org":        "Zoë Sample//z@x.org",
+		"Zoë Sample <z@x.org>":        "Zoë Sample//z@x.org",
+		"Zoë Sample, 004711":          "Zoë Sample/004711",
+		"Zoë Sample (S123)":           "Zoë Sample/S123",
+		"Zoë Sample, 004711, z@x.org": "Zoë Sample/004711/z@x.org",
+		"Zoë Sample (2026)":           "Zoë Sample (2026)",
+	} {
+		for first, entry := range map[string]string{"Ada Example": "Ada Example", "Ada Example <a@x.org>": "Ada Example//a@x.org"} {
+			text := "1. " + first + "\n2. Ben Tester\n3. " + line
+			if got := entries(read([]byte(text))); got != entry+"; Ben Tester; "+want {
+				t.Errorf("%q: got %q, want %q for the last line", text, got, want)
+			}
+		}
+	}
+}
