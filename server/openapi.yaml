@@ -781,6 +781,7 @@ components:
               report: { type: string, description: "The address of an exam task's report, once the learner may see it." }
               setAside: { type: boolean, description: "While results are withheld: a run of this sealed task waits for staff." }
               late: { type: boolean, description: The points would be higher if all work had been on time. }
+              lateCredit: { type: integer, description: "Once the item is due: the percentage that new work earns, unless that is 100." }
               solutionWithheld: { type: boolean, description: The solution is not available until the learner has passed or it is due. }
               solutionDue: { type: string, format: date-time, description: "When a withheld solution becomes available without a pass, if ever." }
               queue:

@@ -3,6 +3,8 @@ package workshop
 import (
 	"slices"
 	"strings"
+
+	"quorumlab/server/internal/personname"
 )
 
 // ErrNotAdmitted keeps a second name from rehearsing the exam, and a typed name from using up a classmate's attempt.
@@ -53,10 +55,11 @@ func NewAdmissions(people []*Learner, browsers [][]string) *Admissions {
 		}
 	}
 	hasRoster := slices.ContainsFunc(people, (*Learner).OnRoster)
+	similar := similarNames(people)
 	for _, l := range people {
 		switch {
 		case l.AwaitsAdmission():
-			a.Waiting = append(a.Waiting, Applicant{l, a.doubtAbout(l, hasRoster)})
+			a.Waiting = append(a.Waiting, Applicant{l, a.doubtAbout(l, similar[l], hasRoster)})
 		case l.IsPreview() || l.Access() != nil:
 		case l.Admitted:
 			a.Allowed++
@@ -67,16 +70,38 @@ func NewAdmissions(people []*Learner, browsers [][]string) *Admissions {
 	return a
 }
 
-func (a *Admissions) doubtAbout(l *Learner, hasRoster bool) string {
+func (a *Admissions) doubtAbout(l, similar *Learner, hasRoster bool) string {
 	for _, names := range a.Shared {
 		if i := slices.Index(names, l); i >= 0 {
 			return "same browser as " + names[bit(i == 0)].Name
 		}
 	}
+	if similar != nil {
+		return "similar name to " + similar.Name
+	}
 	if hasRoster && !l.OnRoster() {
 		return "not on the roster"
 	}
 	return ""
+}
+
+// similarNames pairs people who have joined, and whose names differ by one added word. Someone who finds their name
+// taken adds an initial, and then either of the two can be the real one.
+func similarNames(people []*Learner) map[*Learner]*Learner {
+	joined := slices.DeleteFunc(slices.Clone(people), func(l *Learner) bool { return l.Seen.IsZero() || l.IsPreview() })
+	byKey, similar := map[string]*Learner{}, map[*Learner]*Learner{}
+	for _, l := range joined {
+		byKey[personname.Key(l.Name)] = l
+	}
+	for _, l := range joined {
+		words := strings.Fields(personname.Key(l.Name))
+		for i := range words {
+			if other := byKey[strings.Join(slices.Concat(words[:i], words[i+1:]), " ")]; other != nil {
+				similar[l], similar[other] = other, l
+			}
+		}
+	}
+	return similar
 }
 
 // Batch is a set of people whom one button admits. A form names them, so that it admits no one whom staff did not see.

@@ -70,5 +70,8 @@ func (seat *Seat) Fill(
 	seat.Cells = make([]*Glance, len(columns))
 	for i, e := range columns {
 		seat.Cells[i] = glance(now, e, results[e.ID], works[e.ID], tries[e.ID], works[e.ID] == last)
+		if e.Pool != nil { // a sealed task has one run, which can be graded at several points
+			seat.Cells[i].Begun = min(1, seat.Cells[i].Begun)
+		}
 	}
 }

@@ -45,6 +45,8 @@ func glance(now time.Time, e *Edition, st *Standing, work *Work, begun int, late
 	case work == nil && (st.Draft || st.Tries > 0), work != nil && IsLesson(e.ID):
 		g.Is = "saved"
 	case work == nil:
+	case g.Steps == 0 && (st.Graded() || !latest): // a private task or a pool does not list its steps
+		g.Is = "saved"
 	case !latest:
 		g.Is = "begun"
 	case now.Sub(work.Seen) > AwayAfter:

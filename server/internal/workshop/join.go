@@ -11,7 +11,7 @@ import (
 var (
 	ErrFull  = Invalid("a workshop can have at most %d people", MaxLearners)
 	ErrTaken = InField("name", Invalid("someone with this name has already joined. If that was you, use your personal link, "+
-		"or ask your instructor for a new one. Otherwise, add an initial to your name"))
+		"or ask your instructor for a new one. Otherwise, add an initial to your name, and tell your instructor"))
 	ErrNamesakes = InField("identifier", Invalid("several people on the roster have this name. "+
 		"Enter your email address or student ID as it is on the roster, or use your personal link"))
 	ErrUnproven = InField("identifier", Invalid("this name is on the roster. To show that it is yours, enter your "+

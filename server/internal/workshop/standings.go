@@ -203,7 +203,6 @@ func (st *Standing) Summary(most int, started bool) string {
 			parts = append(parts, text)
 		}
 	}
-	say(st.Late, "Late")
 	switch {
 	case st.LeftOut:
 		return "Left out of the total by staff: " + st.Corrected
@@ -219,6 +218,8 @@ func (st *Standing) Summary(most int, started bool) string {
 		return "Submitted. Results are not released yet"
 	case st.Credited:
 		parts = append(parts, points)
+	case st.Late:
+		parts = append(parts, "Late: "+points, "With all work on time, it would be "+FormatPoints(st.onTime))
 	case st.Recounted && st.Passed:
 		parts = append(parts, "Passed: "+points)
 	case st.Recounted:
@@ -259,9 +260,7 @@ const inProgress = "In progress, saved"
 // or if [Standing.Summary] has more to say.
 func (st *Standing) SummaryWithoutGrade(most int, started bool) string {
 	switch st.Summary(most, started) {
-	case "":
-		return "Not opened: 0 of " + Count(most, "point")
-	case inProgress:
+	case "", inProgress:
 		return "No graded work: 0 of " + Count(most, "point")
 	}
 	return ""

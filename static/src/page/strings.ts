@@ -274,7 +274,7 @@ const english = {
   verdictFailed: "Not passed",
   verdictPoints: (v: Verdict) => `${v.points} of ${strings.points(v.of)}`,
   verdictShown: "That is one way to do it",
-  revealedNote: "You watched the solution, so this attempt doesn’t count. Start over to try it on your own.",
+  revealedNote: "You watched the solution, so this attempt doesn’t count. Start over to practice on your own.",
   best: (seconds: number, commands: number) => `Your best: ${duration(seconds)}, ${count(commands, "command", "commands")}`,
   hintShort: "Hint",
   steps: "Goals",

@@ -220,7 +220,7 @@ func checkWorkshopOf77b16443(t *testing.T, s *store.Store) {
 	learner.expect("/my"+presentation+"?run=0abf03o5bkc3rnl5ppm5d10r", `"ticks":2828`, "etcdctl put", `"cues":[]`)
 	ExpectNoText(t, learner.expect("/join/rggmkdn7726j5xxo7ikda3sbo7", "You are Learner Two", "5 of 5 points"), "Late")
 	learner.expect("/api/v1/class/runs", `"attemptsLeft":0`, `"on-call-easy":"passed"`, `"runbook-backup":"passed"`)
-	learner.expect("/join/y4kfbretcg2mxn4y2bkdinl3hc", "You are Learner Three", "Late. Passed and verified: 2 of 4 points")
+	learner.expect("/join/y4kfbretcg2mxn4y2bkdinl3hc", "You are Learner Three", "Late: 2 of 4 points")
 	learner.expect("/join/ejfkfcbvsms5aprbansuoflt3t", "You are Learner Four", "set by staff: Shown at the whiteboard", "2036")
 	learner.expect("/api/v1/class/drafts/runbook-backup", "etcdctl snapshot save backup.db")
 	learner.expect("/my/help.json", `"message":"Which member should I back up?","place":1`)

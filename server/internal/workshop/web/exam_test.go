@@ -158,6 +158,7 @@ func TestChangingSettingsDuringAnExam(t *testing.T) {
 	ExpectText(t, ask(c, "/settings", dates), "cut short by the closing date", "late after")
 	c.Staff("/settings", dates)
 	ExpectText(t, c.NewClient().Join("Late").Do(200, statusRoute, ""), `"closesInMs":1196000`, `"dueInMs":596000`, `"latePercent":50`)
+	ExpectText(t, c.Page("/exam"), `9:55 <span class="quiet">until due`)
 	ExpectText(t, ask(c, "/exam/attempts", "change=extend&minutes=5"), ">Ana<", "cut short by the closing date")
 	c.Staff("/exam/attempts", "change=pause")
 	ExpectText(t, c.Page("/exam"), "The closing date cuts 1 attempt short")
@@ -211,14 +212,14 @@ func TestAnnouncements(t *testing.T) {
 	}
 	latecomer := c.NewClient().Join("Ana")
 	help := latecomer.Do(200, "GET /my/help.json", "")
-	if ExpectText(t, help, `"from":"Dr. Ada"`); strings.Count(help, "typo") != 1 {
+	if ExpectText(t, help, `"from":"Dr. Ada"`); strings.Count(help, "a typo") != 1 {
 		t.Errorf("expected one announcement: %s", help)
 	}
 	ExpectText(t, latecomer.Do(200, "GET /my/", ""), "&lt;b&gt;Task 2")
 	_, presentation := c.Present()
 	ExpectText(t, latecomer.Do(200, "GET "+presentation+"/recording.json", ""), `"presenter":"Dr. Ada"`)
 	c.Staff("/announcements/withdraw", "announcement="+RunID)
-	ExpectNoText(t, latecomer.Do(200, "GET /my/help.json", "")+latecomer.Do(200, "GET /my/", ""), "typo")
+	ExpectNoText(t, latecomer.Do(200, "GET /my/help.json", "")+latecomer.Do(200, "GET /my/", ""), "a typo")
 	refuse(c, "/announcements", "message= ", "must not be empty")
 }
 

@@ -160,3 +160,25 @@ func TestASignInAdmitsUnlessARosterLacksIt(t *testing.T) {
 	signIn("other", false)
 	link("Ed Fox", "another", false)
 }
+
+func TestSomeoneWhoTookANameFirstIsFlaggedToo(t *testing.T) {
+	c := openDefaultExam(t)
+	c.Staff("/people/roster", "sure=1&text=Ana Bell\nBen Cole")
+	impostor, ben := c.NewClient().JoinUnadmitted("Ana Bell"), c.NewClient().JoinUnadmitted("Ben Cole")
+	c.NewClient().JoinUnadmitted("Ana B. Bell")
+	ExpectText(t, c.Page(""), "Flag: similar name to Ana B. Bell", "Flag: similar name to Ana Bell")
+	admitRoom(c)
+	expectWaiting(impostor)
+	ben.Do(200, examRoute, "{}")
+}
+
+func TestTheBoardCountsNoStepsOfAPrivateTask(t *testing.T) {
+	c := openDefaultExam(t)
+	ana := c.NewClient().Join("Ana")
+	ana.Do(200, examRoute, "{}")
+	ana.Save(startSealed(ana, examKeys(c)[0]).Commands(1))
+	ExpectText(t, c.Page(""), `title="working">working<`)
+	proctor(c, "end")
+	c.Grade()
+	ExpectNoText(t, c.Page(""), "</strong>/0", "is-away", "is-working")
+}

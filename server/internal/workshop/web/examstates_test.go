@@ -123,6 +123,7 @@ func TestEveryWayOfAddingAnExamMakesADraft(t *testing.T) {
 	copied := *c
 	copied.ID = strings.Split(c.Staff("/copy", "title=Copy"), "/")[3]
 	ExpectText(t, copied.Page("/exam"), ">Draft<", "Open the exam")
+	ExpectText(t, c.Page("/history"), "Copied the workshop")
 	copied.Staff("/exam/tasks/change", "remove=all")
 	copied.ID = strings.Split(copied.Staff("/copy", "title=Empty"), "/")[3]
 	ExpectText(t, copied.Page("/items"), ">Draft<", "no tasks yet")
@@ -220,12 +221,15 @@ func TestAPreviewEndsWithThePlaceOnTheStaff(t *testing.T) {
 }
 
 func TestAGradeThatLatenessReducedSaysSoFirst(t *testing.T) {
-	for late, want := range map[string]string{"0": "Late. Passed", "50": "Late. Passed and verified: 3 of 6", "100": "Passed"} {
+	for late, want := range map[string]string{"0": "Late: 2 of 6 points. With all work on time, it would be 6", "50": "Late: 3 of 6", "100": "Passed"} {
 		c := NewCourse(t, "task="+ExerciseA)
 		c.Staff("/settings", "title=Course&late="+late+"&due="+c.In(time.Minute))
 		ana := c.NewClient().Join("Ana")
 		run := ana.Save(ana.Start(ExerciseA).Commands(2))
 		c.Grade()
+		if strings.Contains(ana.Do(200, statusRoute, ""), `"lateCredit":`+late) == (late == "100") {
+			t.Errorf("with %s%% for late work, the page cannot say what new work earns", late)
+		}
 		ana.Submit(ana.Save(run.Commands(4)))
 		c.Grade()
 		status := ana.Do(200, statusRoute, "")

@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -102,14 +103,32 @@ func TestTheFinalListHasPointsForTasksWithoutWork(t *testing.T) {
 	proctor(c, "end")
 	ExpectNoText(t, ana.Do(200, "GET /my/", ""), none)
 	c.ReleaseExam()
-	ExpectText(t, ana.Do(200, "GET /my/", ""), "Not opened: "+none)
+	ExpectText(t, ana.Do(200, "GET /my/", ""), "No graded work: "+none)
 	c.Staff("/people/"+ben.Learner+"/until", "until="+c.In(time.Hour))
-	ExpectNoText(t, ben.Do(200, "GET /my/", ""), "Not opened") // he can still take it
+	ExpectNoText(t, ben.Do(200, "GET /my/", ""), none+"</span>") // he can still take it
 
 	c = NewCourse(t, "closes=2030-01-08T09:00&task="+ExerciseA+"&task="+ExerciseB)
 	ana = c.NewClient().Join("Ana")
 	ana.Save(ana.Start(ExerciseB))
 	ExpectNoText(t, ana.Do(200, "GET /my/", ""), none)
 	c.Wait(25 * time.Hour)
-	ExpectText(t, ana.Do(200, "GET /my/", ""), "Not opened: "+none, "No graded work: "+none)
+	ExpectText(t, ana.Do(200, "GET /my/", ""), "No graded work: "+none)
+}
+
+func TestTheListSaysWhenAnUndoChangedAnExamGrade(t *testing.T) {
+	c, ana, task, run := sealedExam(t, sealedSettings)
+	ben := c.NewClient().Join("Ben")
+	ben.Do(200, examRoute, "{}")
+	ben.Save(earn(startSealed(ben, task), FullMarks))
+	ana.Save(earn(run, 2))
+	c.Staff("/exam/close", "")
+	c.Grade()
+	correction := strings.TrimPrefix(c.Staff("/corrections", "kind=credit&reason=Unclear&task="+task+".0"), "/class/w/"+c.ID)
+	c.Staff(correction+"/apply", "")
+	c.Staff(correction+"/undo", "")
+	const told = "withdrew a correction"
+	ExpectNoText(t, ana.Do(200, statusRoute, ""), told)
+	c.ReleaseExam()
+	ExpectText(t, ana.Do(200, "GET /my/", ""), "2 of 6 points. Staff "+told)
+	ExpectNoText(t, ben.Do(200, "GET /my/", ""), told)
 }

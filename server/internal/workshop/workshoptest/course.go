@@ -199,7 +199,10 @@ func (b *Client) Join(name string) *Client {
 			name += "&identifier=" + url.QueryEscape(l.Key)
 		}
 	}
-	Execute(b.T, b.Store, "UPDATE learners SET admitted = 1 WHERE id = '"+b.JoinUnadmitted(name).Learner+"'")
+	b.JoinUnadmitted(name)
+	if connections[b.Store] != nil { // a test that opens its own store has no exam
+		Execute(b.T, b.Store, "UPDATE learners SET admitted = 1 WHERE id = ?", b.Learner)
+	}
 	return b
 }
 

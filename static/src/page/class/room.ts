@@ -63,6 +63,12 @@ export function allowed(id: string): { hints: boolean; solutions: boolean; hintC
   return { ...rules, solutions: rules.solutions && !item?.solutionWithheld };
 }
 
+/** Says what new work on an exercise earns once it is due. It is empty before that. */
+export function dueNote(id: string): string {
+  const { lateCredit, done } = itemOf(id) ?? {};
+  return lateCredit === undefined || done ? "" : strings.pastDue(lateCredit);
+}
+
 /** Says when the solution of an exercise becomes available. It is empty if it already is, or never will be. */
 export function solutionNote(id: string): string {
   const item = itemOf(id);

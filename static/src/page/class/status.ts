@@ -24,6 +24,8 @@ export interface Item {
   readonly setAside?: boolean;
   /** Lateness has reduced its points. */
   readonly late?: boolean;
+  /** Once it is due: the percentage that new work earns, unless that is 100. */
+  readonly lateCredit?: number;
   /** Its solution opens once the learner has passed, or at `solutionDue` if there is one. */
   readonly solutionWithheld?: boolean;
   readonly solutionDue?: string;

@@ -74,7 +74,7 @@ export function bindExam(config: LabConfig & Required<Pick<LabConfig, "exam">>, 
   effect(() => {
     const { ms, phase } = exam.clock.value;
     const time = strings.examMinutesLeft(Math.ceil(ms / 60_000));
-    const left = exam.paused ? strings.examPausedShort : phase === "late" ? `${strings.examLateMark}: ${time}` : time;
+    const left = exam.paused ? strings.examPausedShort : phase === "late" ? strings.examLateMark : time;
     clock.textContent = exam.going ? left : "";
   });
   // A dialog that was opened before the attempt started on another device could otherwise be used during it.

@@ -12,7 +12,9 @@ export function ReferenceView({ reference }: { reference: Reference }) {
     return (
       <>
         <Problem message={reference.problem.value} />
-        <Button label={strings.retry} kind="is-small" act={() => reference.show()} />
+        {reference.problem.value === text.referenceFailed && (
+          <Button label={strings.retry} kind="is-small" act={() => reference.show()} />
+        )}
       </>
     );
   }

@@ -1,7 +1,7 @@
 /** What follows an exercise's task: its goals with their hints, the earlier messages, and why the solution works. */
 
 import type { Feedback, StepView } from "../../core/state.ts";
-import { isAssigned, solutionNote } from "../class/room.ts";
+import { dueNote, isAssigned, solutionNote } from "../class/room.ts";
 import { learner } from "../course/learner.ts";
 import { stopwatch, strings } from "../strings.ts";
 import { showEvidence } from "../why/evidence.ts";
@@ -80,6 +80,7 @@ function Facts({ list }: { list: Checklist }) {
     best?.passed && passed,
     personal && strings.yours(learner(), variants !== undefined),
     list.workshop !== null && !isAssigned(id) && strings.practiceOnly,
+    list.workshop !== null && dueNote(id),
     list.workshop !== null && kind !== "program" && solutionNote(id),
   ].filter(Boolean);
   return facts.length === 0 ? null : <p class="exercise-facts figure">{facts.join(" · ")}</p>;

@@ -78,6 +78,7 @@ export const workshop = {
       : percent > 0
         ? `It costs ${percent}% of the points that you earn in this exercise from now on.`
         : "Workshop staff can see that you viewed it.",
+  pastDue: (percent: number) => `Late: the due date has passed, so new work earns ${earns(percent)}.`,
   solutionAfterPass: "The solution is available once you pass.",
   solutionAfterDue: (time: string) => `The solution is available once you pass, or after ${time}.`,
   examAttemptsLeft: (attempts: number) => `You have ${attempts} ${attempts === 1 ? "attempt" : "attempts"} left.`,

@@ -157,3 +157,10 @@ func (s *Store) ChangeWorkshop(ctx context.Context, w *workshop.Workshop, do fun
 func (s *Store) WorkshopOf(ctx context.Context, l *workshop.Learner) (*workshop.Workshop, error) {
 	return records.LoadWorkshop(ctx, s.db.Read, l.Workshop)
 }
+
+// RecordCopy notes a copy in the original's history, because the copy has its private tasks.
+func (s *Store) RecordCopy(ctx context.Context, original *workshop.Workshop) error {
+	return s.db.TransactUsingReserve(ctx, sqldb.LockWorkshop(original.ID), func(tx *sql.Tx) error {
+		return s.records.RecordChange(tx, original, "Copied the workshop")
+	})
+}

@@ -34,6 +34,14 @@ func (it ItemInfo) Label() string {
 	return it.Title
 }
 
+// Pool returns the pool of a sealed task, and otherwise nil.
+func (it ItemInfo) Pool() *workshop.Pool {
+	if it.edition == nil {
+		return nil
+	}
+	return it.edition.Pool
+}
+
 func LessonIndex(s *handler.Server, id string) int {
 	return slices.IndexFunc(s.Lessons, func(r handler.Reading) bool { return r.ID == id })
 }

@@ -1,6 +1,7 @@
 package catalog
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -26,6 +27,8 @@ type ItemProgress struct {
 	Report   string  `json:"report,omitempty"` // its address, if the learner can open it
 	SetAside bool    `json:"setAside,omitempty"`
 	Late     bool    `json:"late,omitempty"` // lateness reduced the points
+
+	LateCredit *int `json:"lateCredit,omitempty"` // the percentage that new work earns, once that is less than 100
 
 	// SolutionWithheld is set until the learner has passed, or until SolutionDue, which can be zero.
 	SolutionWithheld bool      `json:"solutionWithheld,omitempty"`
@@ -59,6 +62,10 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 		return nil, err
 	}
 	over, err := HasTakenExam(c, w, l)
+	if err != nil {
+		return nil, err
+	}
+	undone, err := c.Store.Corrections.UndoneFor(c.Ctx(), l)
 	if err != nil {
 		return nil, err
 	}
@@ -103,12 +110,24 @@ func Progress(c *handler.Call, w *workshop.Workshop, l *workshop.Learner, forLea
 		if ended && it.Kind != workshop.LessonItem {
 			line.Zero = st.SummaryWithoutGrade(it.Points, slices.Contains(started, it.Key()))
 		}
+		// Other tasks have a notice for this. An exam's notices are only for the attempt, which must not reveal points.
+		if over && it.Kind == workshop.ExamItem && !w.ExamWithheld() && lostCorrection(w, it.ID, undone) {
+			line.Status = cmp.Or(line.Zero, line.Status) + ". Staff withdrew a correction, which changed the points"
+			line.Zero = ""
+		}
+		if it.Kind != workshop.LessonItem && dates.Late(c.Store.Now()) && w.Late < 100 {
+			line.LateCredit = &w.Late
+		}
 		if s := w.Section(it.Section); s != nil && (i == 0 || items[i-1].Section != s.ID) {
 			line.Heading = s.Title
 		}
 		all = append(all, line)
 	}
 	return all, nil
+}
+
+func lostCorrection(w *workshop.Workshop, item string, undone []string) bool {
+	return slices.ContainsFunc(w.Corrections.EverApplied(item), func(c *workshop.Correction) bool { return slices.Contains(undone, c.ID) })
 }
 
 // HasTakenExam reports whether a learner has used an attempt, and has none in progress.

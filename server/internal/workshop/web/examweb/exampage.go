@@ -18,6 +18,7 @@ import (
 type candidateRow struct {
 	*workshop.Candidate
 	Left   time.Duration
+	Credit time.Duration // until a due date within the attempt, as the learner's clock shows; negative after it
 	Silent time.Duration // since the last contact, or 0 while the page is connected
 }
 
@@ -37,6 +38,7 @@ func ShowExam(c *handler.Call) error {
 		row, clock := candidateRow{Candidate: candidate, Left: candidate.Clock.Unused}, candidate.Clock
 		if clock.State == "running" {
 			row.Left = clock.Ends.Sub(now)
+			row.Credit = clock.LateAfter.Sub(now)
 		}
 		if silent := now.Sub(candidate.Seen); clock.InProgress() && silent > workshop.ContactLost {
 			row.Silent = silent

@@ -31,7 +31,7 @@ func ShowBoard(c *handler.Call) error {
 	b.Editions = nil
 	for _, it := range items {
 		b.Editions = append(b.Editions, &workshop.Edition{
-			ID: it.Key(), Title: it.Label(), Minutes: it.Minutes, Steps: it.Steps,
+			ID: it.Key(), Title: it.Label(), Minutes: it.Minutes, Steps: it.Steps, Pool: it.Pool(),
 		})
 	}
 	hands, err := c.Store.Live.Hands(c.Ctx(), b.ID)

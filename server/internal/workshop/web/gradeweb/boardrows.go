@@ -60,6 +60,10 @@ func renderGlance(out *strings.Builder, g *workshop.Glance, lesson bool) {
 	if g.Is == "working" || g.Is == "stuck" {
 		since = workshop.FormatMinutes(g.Since)
 	}
+	if g.Steps == 0 {
+		fmt.Fprintf(out, `<td><span class="glance is-%s" role="img" title="%s">%s</span></td>`, g.Is, state+details, state)
+		return
+	}
 	text := fmt.Sprintf("%s, %d of %d steps done", state, g.Step, g.Steps)
 	if since != "" {
 		text += ", " + since + " at this step"

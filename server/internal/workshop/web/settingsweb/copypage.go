@@ -20,6 +20,9 @@ func CopyWorkshop(c *handler.Call) error {
 	if err == nil {
 		w, err = c.Store.Workshops.CreateWorkshop(c.Ctx(), w)
 	}
+	if err == nil {
+		err = c.Store.Workshops.RecordCopy(c.Ctx(), c.Workshop)
+	}
 	if err != nil {
 		return err
 	}

@@ -46,7 +46,8 @@ func RemoveStaff(c *handler.Call) error {
 		return c.Confirm(handler.Question{
 			Title: "Remove " + members[i].Name + " from the staff?", Yes: "Remove", Cancel: "/staff",
 			Text: "They lose access to this workshop immediately, and their API tokens and open invitations are revoked. " +
-				"Their changes stay, and you can invite them again.",
+				"Their changes stay. So do staff who have accepted their invitations, personal links that they have issued, and " +
+				"their copies of the workshop; Settings → History lists those. You can invite them again.",
 		})
 	}
 	if err = c.Store.SignIn.RemoveStaff(c.Ctx(), c.Workshop, members[i]); err == nil && members[i].ID == c.Who.Instructor {
