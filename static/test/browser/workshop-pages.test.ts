@@ -142,6 +142,9 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   await press("Join");
   await inspect("similar-name");
   await press("Yes, I am Ada Example");
+  await fill("Email address or student ID", "a@example.org");
+  await inspect("proof");
+  await press("Join");
   await inspect("mine");
   await press("Saved");
   await inspect("work-state");
@@ -324,7 +327,7 @@ test("the board updates in place and reports a lost connection", async (t) => {
   await table.evaluate((box) => box.scrollTo(20, 0));
   await table.focus();
   await joinWorkshop(await visit.openDevice(server.url), server.url, CODE, "Learner Seven");
-  await page.getByRole("link", { name: "Learner Seven", exact: true }).waitFor();
+  await table.getByRole("link", { name: "Learner Seven", exact: true }).waitFor();
   assert.deepEqual(await table.evaluate((box) => [box.scrollLeft, box === document.activeElement]), [20, true]);
   assert.equal((await page.getByRole("rowheader").first().boundingBox())?.x, (await table.boundingBox())?.x);
   assert.equal(await page.getByRole("rowheader").count(), 7);
