@@ -43,7 +43,7 @@ async function finishSavedRun(page: Page, server: WorkshopServer, lab: string): 
   assert.equal(await page.getByText("missing from the server").count(), 0);
   await typeLines(page, "etcdctl del temporary");
   await submitted(page, server.url);
-  await verified(page);
+  await page.getByText(/^Late: [\d.]+ of/).waitFor({ timeout: 240_000 }); // the sample's due date has passed
   assert.equal((await savedRun(page, "put-and-get"))?.lab, lab);
 }
 
