@@ -88,11 +88,16 @@ var (
 // aside is a remark after a heading, as in "Name (Original Name)".
 var aside = regexp.MustCompile(`\s*\([^()]*\)$`)
 
+// isPseudonym reports whether a cell is like "Student 1", whose letters alone would be a heading.
+func isPseudonym(cell string) bool {
+	return slices.Contains(personWords, plain(cell)) && strings.TrimRightFunc(cell, unicode.IsDigit) != cell
+}
+
 // heading returns the column that a heading names, or "". exact is false if it has a qualifier or a remark.
 func heading(cell string) (column string, exact bool) {
 	column = headers[plain(cell)]
 	if strings.ContainsFunc(cell, unicode.IsDigit) { // "Tutorial 1" and "Email (123)" are assignments
-		if column == group {
+		if column == group || isPseudonym(cell) {
 			return "", false
 		}
 		return column, true

@@ -112,8 +112,9 @@ func headless(text string, tries []rune) (*table, error) {
 		rejoinSuffixes(text, t.rows, 1)
 	}
 	first := t.rows[0]
+	isHeading := func(cell string) bool { return headers[plain(cell)] != "" && !isAddress(cell) && !isPseudonym(cell) }
 	switch {
-	case slices.ContainsFunc(first.cells, func(cell string) bool { return headers[plain(cell)] != "" && !isAddress(cell) }):
+	case slices.ContainsFunc(first.cells, isHeading):
 		t.guess(first.fail("none of these columns is known to have the names"))
 	case used == ',' && lastNamesFirst(text, t.rows):
 		t.columns = map[string]int{LastName: 0, FirstName: 1}

@@ -62,10 +62,15 @@ func recipients(text string) *table {
 	return t
 }
 
-// A list that someone typed can have an address or an ID after some of its names. A shorter number could be a year.
+// idPattern has five digits or a prefix, because a shorter number could be a year.
+const idPattern = `(\d{5,}|[A-Za-z]{1,3}\d{3,})`
+
+// A list that someone typed can have an address or an ID after some of its names.
 var (
 	trailingAddress = regexp.MustCompile(`^([^@]*\pL[^@]*?)[ ,;(<–-]* [(<]?([^\s@<>(),;|"]+@[^\s@<>(),;|"]+)[)>]?$`)
-	trailingID      = regexp.MustCompile(`^([^@]*\pL[^@]*?)(?:[,;] ?| \()(\d{5,}|[A-Za-z]{1,3}\d{3,})\)?$`)
+	trailingID      = regexp.MustCompile(`^([^@]*\pL[^@]*?)(?:[,;] ?| \(| [–-] )` + idPattern + `\)?$`)
+	// After a single word, a number is more likely part of a pseudonym.
+	spacedID = regexp.MustCompile(`^([^@]*\pL[^@]* [^@]*\pL\.?) ` + idPattern + `$`)
 )
 
 // splitNames moves addresses and IDs out of the names of a table that has no other columns. Learners could otherwise
@@ -86,8 +91,10 @@ func (t *table) splitNames() {
 		if match := trailingAddress.FindStringSubmatch(cells[0]); match != nil && cells[1] == "" {
 			cells[0], cells[1], found = match[1], match[2], true
 		}
-		if match := trailingID.FindStringSubmatch(cells[0]); match != nil {
-			cells[0], cells[2], found = match[1], match[2], true
+		for _, pattern := range []*regexp.Regexp{trailingID, spacedID} {
+			if match := pattern.FindStringSubmatch(cells[0]); match != nil && cells[2] == "" {
+				cells[0], cells[2], found = match[1], match[2], true
+			}
 		}
 		rows = append(rows, row{r.line, cells})
 	}

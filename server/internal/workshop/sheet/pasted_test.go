@@ -90,6 +90,10 @@ func TestAddressesAndIDsAfterTypedNames(t *testing.T) {
 		"Zoë Sample - z@x.org":        "Zoë Sample//z@x.org",
 		"Zoë Sample <z@x.org>":        "Zoë Sample//z@x.org",
 		"Zoë Sample, 004711":          "Zoë Sample/004711",
+		"Zoë Sample 20231234":         "Zoë Sample/20231234",
+		"Zoë Sample - S123":           "Zoë Sample/S123",
+		"Zoë Sample 2026":             "Zoë Sample 2026",
+		"Seat 12345":                  "Seat 12345",
 		"Zoë Sample (S123)":           "Zoë Sample/S123",
 		"Zoë Sample, 004711, z@x.org": "Zoë Sample/004711/z@x.org",
 		"Zoë Sample (2026)":           "Zoë Sample (2026)",
@@ -99,6 +103,20 @@ func TestAddressesAndIDsAfterTypedNames(t *testing.T) {
 			if got := entries(read([]byte(text))); got != entry+"; Ben Tester; "+want {
 				t.Errorf("%q: got %q, want %q for the last line", text, got, want)
 			}
+		}
+	}
+}
+
+func TestANumberedPersonIsNoHeader(t *testing.T) {
+	for text, want := range map[string]string{
+		"Student 1\nStudent 2":                    "Student 1; Student 2",
+		"Ada Example\nLearner3\nCleo Muster":      "Ada Example; Learner3; Cleo Muster",
+		"Student 1\ta@x.org\nStudent 2\tb@x.org":  "Student 1//a@x.org; Student 2//b@x.org",
+		"Student\nParticipant #1\nParticipant #2": "Participant #1; Participant #2",
+		"Students (2)\nAda Example\nBen Tester":   "Ada Example; Ben Tester",
+	} {
+		if got := entries(read([]byte(text))); got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
 		}
 	}
 }
