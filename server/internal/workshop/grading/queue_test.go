@@ -116,3 +116,10 @@ func TestStaffSeeThatNobodyIsGrading(t *testing.T) {
 	c.Wait(queuestore.NoticeableDelay)
 	ExpectText(t, c.Page("/grades"), "waiting 3 min to be graded")
 }
+
+func TestOldWorkThatWasJustQueuedIsNoDelay(t *testing.T) {
+	c := NewCourse(t, "task="+QueuedTask)
+	c.NewClient().Join("Learner").SubmitTicks(500)
+	Execute(t, c.Store, "UPDATE submissions SET sent = sent - ?", time.Hour.Microseconds()) // as for a sealed task
+	ExpectNoText(t, c.Page("/grades"), "enough graders")
+}

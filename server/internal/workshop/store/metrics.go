@@ -9,9 +9,6 @@ import (
 	"quorumlab/server/internal/workshop/store/sqldb"
 )
 
-// queuedAt prefers ready_at, because sent is backdated for saved runs. Postponing a run overwrites ready_at.
-const queuedAt = "CASE WHEN postponed = 0 AND ready_at > 0 THEN ready_at ELSE sent END"
-
 // Metrics is a [metrics.StateFunc].
 func (s *Store) Metrics(ctx context.Context) (metrics.State, error) {
 	state := metrics.State{Streams: s.Live.Streams(), FreeBytes: s.db.Storage.Free()}
@@ -22,7 +19,7 @@ func (s *Store) Metrics(ctx context.Context) (metrics.State, error) {
 		return state, err
 	}
 	var oldest int64
-	err := s.db.Read.QueryRowContext(ctx, "SELECT count(*), coalesce(min("+queuedAt+"), 0), "+
+	err := s.db.Read.QueryRowContext(ctx, "SELECT count(*), coalesce(min("+queuestore.QueuedAt+"), 0), "+
 		"(SELECT count(*) FROM submissions WHERE "+queuestore.IsStalled+") FROM submissions WHERE state = 'waiting'").
 		Scan(&state.Waiting, &oldest, &state.Stalled)
 	if err != nil {

@@ -421,3 +421,18 @@ func TestASealedRunKeepsRoomForItsEnd_slow(t *testing.T) {
 	proctor(c, "end")
 	c.ExpectTotal(2)
 }
+
+func TestAPreviewSaysWhenTheResultAtTheNewDateIsUnknown(t *testing.T) {
+	c, ana, _, run := sealedExam(t, sealedSettings)
+	until := "/people/" + ana.Learner + "/until"
+	c.Staff("/settings", sealedSettings+"&late=0&due="+c.In(5*time.Minute))
+	c.Staff(until, "until="+c.In(time.Hour))
+	ana.Save(earn(run, 2))
+	c.Wait(10 * time.Minute)
+	ana.Save(earn(run, 4))
+	proctor(c, "end")
+	c.ExpectTotal(4)
+	ExpectText(t, ask(c, until, "until="), "0 (late), may change", "is not verified yet")
+	c.Staff(until, "until=")
+	c.ExpectTotal(2)
+}

@@ -27,6 +27,9 @@ var (
 	IsStalled = fmt.Sprintf("state IN ('failed', 'waiting') AND postponed >= %d", MaxFailures)
 )
 
+// QueuedAt prefers ready_at, because sent is backdated for saved runs. Postponing a run overwrites ready_at.
+const QueuedAt = "CASE WHEN postponed = 0 AND ready_at > 0 THEN ready_at ELSE sent END"
+
 // isReady matches the runs that may be graded at the time ?1.
 const isReady = "(postponed = 0 OR ready_at <= ?1)"
 
@@ -154,7 +157,7 @@ const NoticeableDelay = 3 * time.Minute
 // GradingDelay returns how long the workshop's oldest ungraded run has waited, or 0 if that is not noticeable.
 func (s *Store) GradingDelay(ctx context.Context, workshopID string) (time.Duration, error) {
 	var oldest time.Time
-	err := s.db.Read.QueryRowContext(ctx, `SELECT coalesce(min(sent), 0) FROM submissions
+	err := s.db.Read.QueryRowContext(ctx, `SELECT coalesce(min(`+QueuedAt+`), 0) FROM submissions
 		WHERE state = ?2 AND unfinished = 0 AND learner IN `+sqldb.WorkshopEntries, workshopID, workshop.StateWaiting).Scan(sqldb.TimeColumn(&oldest))
 	if err != nil || oldest.IsZero() || s.db.Now().Sub(oldest) < NoticeableDelay {
 		return 0, err
