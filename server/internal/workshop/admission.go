@@ -71,18 +71,20 @@ func NewAdmissions(people []*Learner, browsers [][]string) *Admissions {
 }
 
 func (a *Admissions) doubtAbout(l, similar *Learner, hasRoster bool) string {
+	var doubts []string
 	for _, names := range a.Shared {
 		if i := slices.Index(names, l); i >= 0 {
-			return "same browser as " + names[bit(i == 0)].Name
+			doubts = append(doubts, "same browser as "+names[bit(i == 0)].Name)
+			break
 		}
 	}
 	if similar != nil {
-		return "similar name to " + similar.Name
+		doubts = append(doubts, "similar name to "+similar.Name)
 	}
 	if hasRoster && !l.OnRoster() {
-		return "not on the roster"
+		doubts = append(doubts, "not on the roster")
 	}
-	return ""
+	return strings.Join(doubts, "; ")
 }
 
 // similarNames pairs people who have joined, and whose names differ by one added word. Someone who finds their name

@@ -70,8 +70,11 @@ func TestOneBrowserWithTwoNamesIsFlagged(t *testing.T) {
 	ben.Do(200, examRoute, "{}")
 	expectWaiting(ghost)
 
+	c.Staff("/people/roster", "sure=1&text=Name,Email\nCleo,c@example.org")
+	ExpectText(t, c.Page("/exam"), "Flag: same browser as Ana; not on the roster")
+
 	c.Staff("/people/"+ghost.Learner+"/merge", "into="+ana)
-	ExpectNoText(t, c.Page("/exam"), "Flag:", "One browser")
+	ExpectNoText(t, c.Page("/exam"), "same browser", "One browser")
 	c.Staff("/people/"+ana+"/delete", "")
 	c.Staff("/people/"+ana+"/erase", "")
 	ExpectNoText(t, Dump(t, c.Store), ana, ghost.Learner)
