@@ -22,14 +22,18 @@ func (w *Workshop) ClockOf(now time.Time, l *Learner, attempts ExamAttempts) Exa
 		return ExamClock{State: "none"}
 	}
 	clock := ExamClock{State: "ended", Attempt: a.ID, Reason: a.Reason, Excess: len(attempts) > w.AttemptLimit(l)}
-	if a.Reason != "" {
-		if clock.Unused = a.Unused(l); a.Reason == Paused {
-			clock.State = "paused"
-		}
+	var end time.Time
+	switch a.Reason {
+	case "":
+		end = w.AttemptEnd(l, a)
+		clock.State, clock.Ends, clock.Expires, clock.CutShort = "running", end.UTC(), a.Expires(l).UTC(), end.Before(a.Expires(l))
+	case Paused:
+		clock.State, clock.Unused = "paused", a.Unused(l)
+		end = now.Add(clock.Unused) // if it were resumed now
+	default:
+		clock.Unused = a.Unused(l)
 		return clock
 	}
-	end := w.AttemptEnd(l, a)
-	clock.State, clock.Ends, clock.Expires, clock.CutShort = "running", end.UTC(), a.Expires(l).UTC(), end.Before(a.Expires(l))
 	if dates := w.ExamWindow(l); dates.Late(end) && w.Late < 100 {
 		clock.LateAfter = dates.Due.UTC()
 	}

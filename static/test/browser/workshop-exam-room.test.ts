@@ -95,7 +95,6 @@ test("three learners take an exam that is paused, closed, reopened and released"
   await (await begin(cy)).getByRole("alert").getByText("Work from now on earns no points").waitFor();
   assert.match(await cy.locator(".exam-clock").innerText(), /\b0:00/);
   await picture(cy, "late");
-  await cy.goto("about:blank");
 
   // Ben's open page follows everything that staff do.
   const ben = await begin(await open("Ben"));
@@ -105,6 +104,9 @@ test("three learners take an exam that is paused, closed, reopened and released"
   await press(staff, "Send announcement");
   await act("Pause");
   await ben.getByRole("heading", { name: "The exam is paused" }).waitFor();
+  await ben.getByText("Your clock is stopped").waitFor();
+  await cy.getByText("A pause does not move the due date").waitFor();
+  await cy.goto("about:blank");
   await ben.getByText("Fire drill").waitFor();
   await picture(ben, "paused");
   const frozen = await ben.locator(".exam-clock").innerText();

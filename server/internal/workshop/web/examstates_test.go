@@ -34,6 +34,11 @@ func expectState(c *Course, want, button string) {
 	}
 }
 
+// shown returns the field with which a form confirms the opening that a page describes.
+func shown(page string) string {
+	return "&shown=" + regexp.MustCompile(`name="shown" value="(\w+)"`).FindStringSubmatch(page)[1]
+}
+
 // draftWithPrivateTask returns a workshop with the default settings.
 func draftWithPrivateTask(t *testing.T) *Course {
 	c := NewCourse(t, "defaults&exam=1&task="+ExerciseA)
@@ -147,9 +152,6 @@ func TestOpeningShowsWhatLearnersGet(t *testing.T) {
 	ExpectText(t, page, "2 tasks for each learner, worth 10 points", "marker-title", "· Private", "· Public", "60 minutes, 1 attempt",
 		"1 person may start, 1 must be", "1 on the roster has not joined", "Opens now", "Any time until you close")
 
-	shown := func(page string) string {
-		return "&shown=" + regexp.MustCompile(`name="shown" value="(\w+)"`).FindStringSubmatch(page)[1]
-	}
 	dates := "opens=2030-01-08T10:00&closes=2030-01-08T12:00"
 	page = ask(c, "/exam/open", dates+shown(page))
 	ExpectText(t, page, "Nothing is saved yet", "11:00 UTC</time>, for the full 60 minutes", "Schedule the exam")
@@ -237,4 +239,46 @@ func TestAGradeThatLatenessReducedSaysSoFirst(t *testing.T) {
 			t.Errorf("with %s%% for late work: %s", late, status)
 		}
 	}
+}
+
+func TestAPauseDoesNotHideTheDueDate(t *testing.T) {
+	c, _, _, _ := sealedExam(t, sealedSettings)
+	const warning = "The due date is before the end of 1 attempt"
+	ExpectNoText(t, ask(c, "/exam/attempts", "change=pause"), "costs time")
+	c.Staff("/settings", sealedSettings+"&late=0&due="+c.In(5*time.Minute))
+	ExpectText(t, ask(c, "/exam/attempts", "change=pause"), "costs time in 1 attempt")
+	proctor(c, "pause")
+	ExpectText(t, c.Page("/exam"), warning, "until due")
+	c.Wait(5 * time.Minute)
+	ExpectText(t, c.Page("/exam"), warning, ">Late<")
+	ExpectText(t, ask(c, "/exam/attempts", "change=resume"), "costs time in 1 attempt", "give an extension")
+	c.Staff("/settings", sealedSettings+"&late=0&due="+c.In(24*time.Hour))
+	ExpectNoText(t, ask(c, "/exam/attempts", "change=resume"), "costs time")
+}
+
+func TestOpeningIsNamedForWhatItDoes(t *testing.T) {
+	c := draftWithPrivateTask(t)
+	ExpectNoText(t, c.Page("/exam"), "Add time")
+	if got := mainButton.FindAllString(c.Page("/exam/tasks"), -1); len(got) != 1 {
+		t.Errorf("the main buttons of the tasks are %q", got)
+	}
+	c.Staff("/exam/open", "opens="+c.In(time.Hour))
+	ExpectText(t, c.Page("/history"), "Scheduled the exam")
+	ExpectNoText(t, c.Page("/history"), "Opened the exam")
+	c.Staff("/exam/open", "opens=")
+	ExpectText(t, c.Page("/history"), "Opened the exam")
+	c.Staff("/exam/open", "due="+c.In(time.Hour))
+	ExpectText(t, c.Page("/history"), "Set the exam&#39;s dates")
+}
+
+func TestOpeningAgainSaysSoWhenItChangesGrades(t *testing.T) {
+	c, ana, _, run := sealedExam(t, sealedSettings)
+	c.Staff("/exam/open", "due="+c.In(time.Minute))
+	c.Wait(2 * time.Minute)
+	ana.Save(earn(run, 4))
+	c.Staff("/exam/close", "")
+	c.Wait(time.Minute)
+	c.Grade()
+	dates := "due=" + c.In(time.Hour)
+	ExpectText(t, ask(c, "/exam/open", dates+shown(ask(c, "/exam/open", dates))), "Open the exam with these dates?", "(late)")
 }

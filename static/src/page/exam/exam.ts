@@ -236,7 +236,8 @@ export class Exam {
       return;
     }
     const unopened = value.tasks.filter(({ id, result }) => result === null && !openedAnywhere(id)).length;
-    const text = strings.examEndText(unopened, duration(Math.ceil(countdown(value, Date.now()).ms / 1000)));
+    const seconds = Math.ceil(countdown(value, Date.now()).ms / 1000);
+    const text = strings.examEndText(unopened, seconds > 0 ? duration(seconds) : "");
     if (await ask({ title: strings.examEndTitle, text, yes: strings.examEndYes, danger: true })) {
       this.requestEnd();
     }

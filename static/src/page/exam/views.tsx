@@ -100,7 +100,9 @@ export function ExamView({ exam }: { exam: Exam }) {
     return (
       <section class="exam-sheet" role="alert">
         <h1>{strings.examPaused}</h1>
-        <p class="exam-note">{strings.examPausedText}</p>
+        <p class="exam-note">
+          {exam.clock.value.phase === "attempt" ? strings.examPausedText : strings.examPausedBeforeDue}
+        </p>
       </section>
     );
   }
@@ -134,7 +136,7 @@ function Way({ exam }: { exam: Exam }) {
           <span>{strings.examBeginEarlierNote}</span>
         </p>
       )}
-      <p class="exam-note">{strings.examWarmUp}</p>
+      {status.value?.exam?.blocked === undefined && <p class="exam-note">{strings.examWarmUp}</p>}
       <Past />
     </>
   );

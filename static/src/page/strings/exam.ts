@@ -22,7 +22,7 @@ export const exam = {
   examNext: "Next task",
   examEnd: "End the exam",
   examEndTitle: "End the exam?",
-  examEndText: (unopened: number, left: string) => `${unopened === 0 ? "You have opened every task" : `You haven’t opened ${count(unopened, "task", "tasks")} yet`}, and you still have ${left}. Once you end the exam, you can’t go back.`,
+  examEndText: (unopened: number, left: string) => `${unopened === 0 ? "You have opened every task" : `You haven’t opened ${count(unopened, "task", "tasks")} yet`}${left && `, and you still have ${left}`}. Once you end the exam, you can’t go back.`,
   examEndYes: "End it",
   examMinutesLeft: (minutes: number) => `${count(minutes, "minute", "minutes")} left`,
   examReport: "Report",

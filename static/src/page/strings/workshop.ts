@@ -101,6 +101,8 @@ export const workshop = {
     "which counts if staff accept it. Tell your instructor before you begin again.",
   examPaused: "The exam is paused",
   examPausedText: "Your clock is stopped and your work is saved. This page continues when staff resume the exam.",
+  examPausedBeforeDue:
+    "Your work is saved. A pause does not move the due date, but staff can. This page continues when they resume the exam.",
   examConfinedTitle: "Not available in an exam",
   examConfined: "You cannot save or open runs and files here.",
   examPausedShort: "Paused",

@@ -39,8 +39,10 @@ func (s *Store) OpenExam(ctx context.Context, opened *workshop.Workshop) error {
 			return "", err
 		}
 		what := "Opened the exam "
-		if current.ExamState(s.db.Now()).Opened() {
+		if state := opened.ExamState(s.db.Now()); state == current.ExamState(s.db.Now()) {
 			what = "Set the exam's dates "
+		} else if state == workshop.ScheduledExam {
+			what = "Scheduled the exam "
 		}
 		dates := opened.ExamWindow(nil)
 		what += workshopstore.DescribeDates(workshop.Section{Opens: dates.Opens, Due: dates.Due, Closes: dates.Closes})

@@ -36,9 +36,8 @@ func ShowExam(c *handler.Call) error {
 			continue
 		}
 		row, clock := candidateRow{Candidate: candidate, Left: candidate.Clock.Unused}, candidate.Clock
-		if clock.State == "running" {
+		if row.Credit = clock.LateAfter.Sub(now); clock.State == "running" {
 			row.Left = clock.Ends.Sub(now)
-			row.Credit = clock.LateAfter.Sub(now)
 		}
 		if silent := now.Sub(candidate.Seen); clock.InProgress() && silent > workshop.ContactLost {
 			row.Silent = silent
@@ -49,7 +48,7 @@ func ShowExam(c *handler.Call) error {
 		}
 		counts[state]++
 		counts["silent"] += handler.Bit(row.Silent > 0)
-		counts["cut"] += handler.Bit(clock.CutShort || clock.State == "paused" && w.ExamWindow(row.Learner).Closed(now.Add(row.Left)))
+		counts["cut"] += handler.Bit(isCutShort(w, now, candidate))
 		counts["late"] += handler.Bit(!clock.LateAfter.IsZero())
 		if row.Matches(c.QueryParam("q")) && (show == "" || show == state || show == "silent" && row.Silent > 0) {
 			rows = append(rows, row)
@@ -75,13 +74,18 @@ func ShowExam(c *handler.Call) error {
 	return c.RenderInWorkshop(http.StatusOK, "exam", data)
 }
 
+// isCutShort reports whether the exam closes before an attempt's time is up. A paused one counts as resumed now.
+func isCutShort(w *workshop.Workshop, now time.Time, one *workshop.Candidate) bool {
+	return one.Clock.CutShort || one.Clock.State == "paused" && w.ExamWindow(one.Learner).Closed(now.Add(one.Clock.Unused))
+}
+
 // examQuestions are the confirmations of exam actions. Whom the action is for follows the title.
 var examQuestions = map[string]handler.Question{
 	workshop.PauseExam: {
 		Title: "Pause the exam", Yes: "Pause",
 		Text: "Clocks stop, and connected pages hide the task within a few seconds. The due and closing dates do not move.",
 	},
-	workshop.ResumeExam: {Title: "Resume the exam", Yes: "Resume", Text: "Paused attempts continue with the time they had left."},
+	workshop.ResumeExam: {Title: "Resume the exam", Yes: "Resume", Text: "Paused attempts continue with their unused time."},
 	workshop.ExtendExam: {
 		Title: "Change the time left", Yes: "Change the time", Text: "This applies only to attempts that are running or paused.",
 	},
@@ -123,6 +127,21 @@ func endedAttempts(c *handler.Call, act workshop.ExamAction) (ended endedCount, 
 	return ended, err
 }
 
+// lostTime tells staff who pause or resume attempts that a date takes the time of the pause away from some of them.
+func lostTime(c *handler.Call, act workshop.ExamAction) (string, error) {
+	if act.Kind != workshop.PauseExam && act.Kind != workshop.ResumeExam || !c.WantsConfirmation() {
+		return "", nil
+	}
+	all, err := c.Store.Exams.Candidates(c.Ctx(), c.Workshop)
+	losing := 0
+	for _, one := range all {
+		applies := act.Includes(one.Learner) && (one.Clock.State == "paused") == (act.Kind == workshop.ResumeExam)
+		losing += handler.Bit(applies && (!one.Clock.LateAfter.IsZero() || isCutShort(c.Workshop, c.Store.Now(), one)))
+	}
+	return handler.Unless(losing == 0, "A pause costs time in "+workshop.Count(losing, "attempt")+", because the due or "+
+		"closing date comes first. To give it back, change the exam's dates or give an extension before you resume."), err
+}
+
 // ChangeAttempts pauses, resumes, extends, ends or reopens the attempts of one person, a group or everyone.
 func ChangeAttempts(c *handler.Call) (err error) {
 	act := workshop.ExamAction{
@@ -147,7 +166,10 @@ func ChangeAttempts(c *handler.Call) (err error) {
 	if err != nil {
 		return err
 	}
-	notice := ""
+	notice, err := lostTime(c, act)
+	if err != nil {
+		return err
+	}
 	if ended.only {
 		act.Kind, notice = workshop.ReopenExam, "Nothing was changed yet. An attempt that has ended stays ended when you add "+
 			"time. You can reopen it instead, with "+workshop.Count(act.Minutes, "added minute")+"."

@@ -99,8 +99,12 @@ func OpenExam(c *handler.Call) error {
 	case c.WantsConfirmation() && c.FormValue("shown") != o.Version():
 		return c.RenderInWorkshop(http.StatusOK, "exam-open", handler.View{"Opening": o, "Changed": true})
 	}
+	q := handler.Question{Title: "Save the exam's dates?", Yes: "Save the dates", Cancel: "/exam", Text: staffchange.DatesText}
+	if !c.Workshop.ExamState(c.Store.Now()).Opened() {
+		q.Title, q.Yes = "Open the exam with these dates?", "Open the exam"
+	}
 	return staffchange.Save(c, staffchange.Change{
-		Question: handler.Question{Title: "Save the exam's dates?", Yes: "Save the dates", Cancel: "/exam", Text: staffchange.DatesText},
+		Question: q,
 		Scope:    records.Everyone,
 		Do:       func(ctx context.Context) error { return c.Store.Exams.OpenExam(ctx, o.Workshop) },
 		AskIf:    (*workshop.Impact).Any,
