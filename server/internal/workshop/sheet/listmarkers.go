@@ -68,8 +68,9 @@ func withoutMarkers(text string) string {
 	return strings.Join(lines, "\n")
 }
 
-// NameKeys returns the keys under which an import finds a stored name. The name may still have a list's marker.
+// NameKeys returns the keys under which an import finds a stored name. The name may still have a list's marker,
+// an address or an ID.
 func NameKeys(name string) []string {
 	bare := storedMarker.ReplaceAllString(withoutMarker(Clean(name)), "")
-	return slices.Compact([]string{words(name), words(withoutMarker(Clean(name))), words(bare)})
+	return slices.Compact([]string{words(name), words(withoutMarker(Clean(name))), words(bare), words(splitName(bare)[0])})
 }

@@ -1,6 +1,7 @@
 package sheet
 
 import (
+	"cmp"
 	"regexp"
 	"strings"
 
@@ -73,6 +74,20 @@ var (
 	spacedID = regexp.MustCompile(`^([^@]*\pL[^@]* [^@]*\pL\.?) ` + idPattern + `$`)
 )
 
+// splitName returns the name, the address and the ID in a typed line. The last two can be empty.
+func splitName(line string) []string {
+	address := ""
+	if match := trailingAddress.FindStringSubmatch(line); match != nil {
+		line, address = match[1], match[2]
+	}
+	for _, pattern := range []*regexp.Regexp{trailingID, spacedID} {
+		if match := pattern.FindStringSubmatch(line); match != nil {
+			return []string{match[1], address, match[2]}
+		}
+	}
+	return []string{line, address, ""}
+}
+
 // splitNames moves addresses and IDs out of the names of a table that has no other columns. Learners could otherwise
 // neither match their name, nor prove that it is theirs.
 func (t *table) splitNames() {
@@ -84,17 +99,10 @@ func (t *table) splitNames() {
 	var rows []row
 	found := false
 	for _, r := range t.rows {
-		cells := []string{r.cell(name), "", ""}
+		cells := splitName(r.cell(name))
+		found = found || cells[0] != r.cell(name)
 		if hasAddresses {
-			cells[1] = r.cell(address)
-		}
-		if match := trailingAddress.FindStringSubmatch(cells[0]); match != nil && cells[1] == "" {
-			cells[0], cells[1], found = match[1], match[2], true
-		}
-		for _, pattern := range []*regexp.Regexp{trailingID, spacedID} {
-			if match := pattern.FindStringSubmatch(cells[0]); match != nil && cells[2] == "" {
-				cells[0], cells[2], found = match[1], match[2], true
-			}
+			cells[1] = cmp.Or(r.cell(address), cells[1])
 		}
 		rows = append(rows, row{r.line, cells})
 	}

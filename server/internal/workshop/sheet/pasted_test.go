@@ -69,6 +69,10 @@ func TestAnImportRepairsMisreadNames(t *testing.T) {
 		"Ada • Example":   "• Example, Ada",
 		"Jr. Martin King": "Martin King, Jr.",
 		"Martin Jr. King": "King, Martin Jr.",
+
+		"Ada Example 20231234":  "Ada Example 20231234",
+		"1. Ada Example (S123)": "1. Ada Example (S123)",
+		"Ada Example a@x.org":   "Ada Example a@x.org",
 	} {
 		roster, err := read([]byte(list))
 		if err != nil {
