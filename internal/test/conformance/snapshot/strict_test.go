@@ -69,7 +69,9 @@ func sources(t *testing.T, r release) (all []source) {
 	defer stop()
 	c := ok(connect(ctx, ok(endpoint, err)))
 	defer c.Close()
-	for ok(c.Status(ctx, endpoint)).StorageVersion == "" { // a new member records its versions after it starts to serve
+	// A new member may serve for 4 seconds before it has a cluster version, and a downgrade crashes it until then. It
+	// reports the storage version 3.5 meanwhile, and its own only after it has the cluster version.
+	for ok(c.Status(ctx, endpoint)).StorageVersion != r.series+".0" {
 		time.Sleep(10 * time.Millisecond)
 	}
 	add := func(name string, weight int) {
