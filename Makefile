@@ -257,7 +257,7 @@ else
 	  exercises exercises/incidents
 	.ci/check-natively dist/why-generated.txt $(CHECK_FLAGS) $(SAME_FOR_EVERY_CAUSE:%=--attempt %) \
 	  $(SAMPLE_CAUSES:%=exercises/incidents/%)
-	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 12 --player 'dist/native.test -test.run=TestPlayer'
+	dist/quorumlab exercise probe --jobs $(JOBS) --seeds 1 --attempts 40 --player 'dist/native.test -test.run=TestPlayer'
 endif
 
 # The build counts toward the budget. internal/test/cmd/prove-runner/checks.go lists the checks.

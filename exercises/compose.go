@@ -77,7 +77,7 @@ func (c *composer) spec(level int, parts []*Exercise) grader.Spec {
 		Choices: c.choices, Symptom: last.Cause.Symptom, Confirm: last.Cause.confirm, Prelude: c.common(last, "prelude.sh"),
 		Distractions: c.distractions, DistractionCount: levels[level].distractions, Hosts: strings.Fields(last.choice["hosts"]),
 	}
-	spec := grader.Spec{Version: grader.OutcomeVersion, AnyOrder: true, Incident: incident}
+	spec := grader.Spec{AnyOrder: true, Incident: incident}
 	spec.Start = c.common(last, "setup.sh") + incident.Prelude + c.common(last, "routine.sh")
 	incident.SelfHealing = !slices.ContainsFunc(parts, func(part *Exercise) bool { return part.Cause.Response != waitResponse })
 	repair := grader.Step{ID: grader.RepairStep, Title: "The cluster has recovered", Points: 3, HoldMicros: recoveryMicros}
@@ -98,6 +98,7 @@ func (c *composer) spec(level int, parts []*Exercise) grader.Spec {
 			Change: append(spec.Allow.Change, allow.Change...), Delete: append(spec.Allow.Delete, allow.Delete...),
 			SeparateClusters: spec.Allow.SeparateClusters || allow.SeparateClusters,
 			Insecure:         spec.Allow.Insecure || allow.Insecure,
+			Broken:           append(spec.Allow.Broken, allow.Broken...),
 		}
 		if step.Until != "" {
 			conditions = append(conditions, "("+step.Until+"\n)")

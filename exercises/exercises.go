@@ -226,7 +226,7 @@ const maxCompiledBytes = recording.MaxBytes / 4
 
 func (e *Exercise) compile() error {
 	e.Spec.ID, e.Spec.Title, e.Spec.World = e.ID, e.Title, e.World
-	e.Spec.Exam = e.Kind == Exam && e.Spec.Version >= grader.OutcomeVersion
+	e.Spec.Version, e.Spec.Exam = grader.Version, e.Kind == Exam
 	if e.Kind == Runbook && !e.MayLose {
 		e.Spec.Never = append(e.Spec.Never, keepEverything)
 	}

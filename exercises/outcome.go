@@ -7,32 +7,19 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"quorumlab/grader"
+	"quorumlab/internal/courseyaml"
 	"quorumlab/internal/shellparse"
+	"quorumlab/lab/condition"
 )
 
-// version reads the format version. Version 1 is stored as 0, so exercises of earlier releases keep their hashes.
+// version reads the format of the file, which changes nothing while there is only one.
 func (y *yamlReader) version() value {
-	into := &y.reader.exercise.Spec.Version
-	number := y.number(into, 1, grader.OutcomeVersion)
-	return value{number.form, func(n *yaml.Node) {
-		if number.read(n); *into == 1 {
-			*into = 0
+	const only = 2
+	return value{numberForm(only, only), func(n *yaml.Node) {
+		if v, ok := courseyaml.Int(n); !ok || v != only {
+			y.mistake(n, "version: remove this line, because every exercise is graded in the same way")
 		}
 	}}
-}
-
-// sinceVersion2 records the use of a field that version 1 lacks. The version may come later in the file.
-func (y *yamlReader) sinceVersion2(v value) value {
-	return value{v.form, func(n *yaml.Node) {
-		y.version2 = append(y.version2, n)
-		v.read(n)
-	}}
-}
-
-func (y *yamlReader) checkVersion() {
-	if len(y.version2) > 0 && y.reader.exercise.Spec.Version < grader.OutcomeVersion {
-		y.mistake(y.version2[0], "check, final, reboot, lasting, fault and allow require `version: 2` at the top of the file")
-	}
 }
 
 // script reads a shell script, and reports a syntax error at its line in the YAML file.
@@ -73,18 +60,6 @@ func (y *yamlReader) reportIn(n *yaml.Node) func(at syntax.Node, message string)
 	}
 }
 
-func (y *yamlReader) allow() value {
-	allow := &y.reader.exercise.Spec.Allow
-	fields := []field{
-		{"change", false, "Keys or objects whose content may change, such as /shop/* or " +
-			"deployments/shop/web#spec.replicas.", y.texts(&allow.Change)},
-		{"delete", false, "Keys or objects that may be deleted, re-created or changed.", y.texts(&allow.Delete)},
-		{"separate_clusters", false, "Allows the running members to belong to different clusters.", y.boolean(&allow.SeparateClusters)},
-		{"insecure", false, "Authentication and TLS checks may be turned off.", y.boolean(&allow.Insecure)},
-	}
-	return value{fieldsForm(fields), func(n *yaml.Node) { y.fields(n, "allow", fields) }}
-}
-
 // completeStep applies the rules that involve several fields of a step.
 func (y *yamlReader) completeStep(n *yaml.Node, step *grader.Step) {
 	if n.Kind != yaml.MappingNode {
@@ -97,7 +72,35 @@ func (y *yamlReader) completeStep(n *yaml.Node, step *grader.Step) {
 	if !given["until"] && !given["check"] {
 		y.mistake(n, "a step must have until, check, or both")
 	}
-	if !given["final"] {
-		step.Final = given["check"]
+	if given["holds_until"] && step.Final {
+		y.mistake(courseyaml.Field(n, "final"), "a step holds either until the end or until another step; remove final or holds_until")
+	}
+	if !given["final"] && !given["holds_until"] {
+		step.Final = given["check"] || !given["while"] && y.describesState(step.Until)
+	}
+}
+
+func (y *yamlReader) describesState(until string) bool {
+	c, err := y.reader.conditions.compile(until, condition.Position{})
+	return err == nil && !c.IsAboutHistory()
+}
+
+// laterStep reads the ID of a step that has not been read yet.
+func (y *yamlReader) laterStep(into *string) value {
+	id := y.id(into)
+	return value{id.form, func(n *yaml.Node) {
+		if id.read(n); y.reader.exercise.Spec.StepIndex(*into) >= 0 {
+			y.mistake(n, "holds_until: %s is an earlier step; name a later one", *into)
+		}
+		y.holdsUntil = append(y.holdsUntil, n)
+	}}
+}
+
+func (y *yamlReader) checkHoldsUntil() {
+	spec := &y.reader.exercise.Spec
+	for _, n := range y.holdsUntil {
+		if i := spec.StepIndex(n.Value); i < 0 || spec.Steps[i].HoldsUntil == n.Value {
+			y.mistake(n, "holds_until: no later step has the ID %s", n.Value)
+		}
 	}
 }

@@ -8,7 +8,6 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/grader"
 	"quorumlab/internal/coursefs"
 	"quorumlab/internal/courseyaml"
 )
@@ -51,8 +50,8 @@ func (y *yamlReader) checkProgram(root *yaml.Node) {
 		refuse(root, "requires `kind: program`", "scenario", "scenario_timeout")
 		return
 	}
-	if !e.Spec.IsProgram() || e.Spec.Version < grader.OutcomeVersion {
-		y.mistake(courseyaml.Field(root, "kind"), "a programming exercise requires a scenario and `version: 2`")
+	if !e.Spec.IsProgram() {
+		y.mistake(courseyaml.Field(root, "kind"), "a programming exercise requires a scenario")
 	}
 	const unavailable = "not available in a programming exercise"
 	refuse(root, unavailable, "vary", "allow", "par", "may_lose")
@@ -61,7 +60,7 @@ func (y *yamlReader) checkProgram(root *yaml.Node) {
 	}
 	if steps := courseyaml.Field(root, "steps"); steps.Kind == yaml.SequenceNode {
 		for _, step := range steps.Content {
-			refuse(step, unavailable, "while", "stays", "hold", "within", "final", "credit", "hint", "hints")
+			refuse(step, unavailable, "while", "stays", "hold", "within", "final", "holds_until", "credit", "hint", "hints")
 		}
 	}
 }

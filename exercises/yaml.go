@@ -27,8 +27,9 @@ type yamlReader struct {
 	errs  []courseyaml.Error
 	hints []*yaml.Node // those of all steps
 
-	version2 []*yaml.Node // values of fields that need version 2
-	brought  []*yaml.Node // one for each of Spec.Files
+	brought    []*yaml.Node // one for each of Spec.Files
+	holdsUntil []*yaml.Node // one for each step that has that field
+	excused    []*yaml.Node // the machines that `allow.broken` names
 }
 
 func (r *reader) readYAML(text []byte) {
@@ -200,7 +201,8 @@ func (y *yamlReader) exercise(n *yaml.Node) {
 	y.checkMembers()
 	y.checkFiles()
 	y.checkHints()
-	y.checkVersion()
+	y.checkHoldsUntil()
+	y.checkExcused()
 }
 
 func (y *yamlReader) exerciseFields() []field {
@@ -212,7 +214,7 @@ func (y *yamlReader) exerciseFields() []field {
 			at(&e.SectionLine, y.text(&e.Section))},
 		{"minutes", true, "The estimated time to complete the exercise, in minutes.", y.number(&e.Minutes, 1, 0)},
 		{"level", true, "The difficulty, from 1 (introductory) to 4 (incident).", y.level()},
-		{"version", false, "Use 2, which enables check scripts, the default rules and the final check. The default is 1.", y.version()},
+		{"version", false, "The format of this file. It is 2, which is also the default.", y.version()},
 		{"kind", false,
 			"Omit for an interactive exercise. Use runbook if the learner writes a script that is tested with many " +
 				"seeds, exam for a mock exam task without hints, incident for the cause of an on-call incident, or " +
@@ -228,13 +230,13 @@ func (y *yamlReader) exerciseFields() []field {
 		{"fault", false,
 			"A shell script that breaks the cluster after the start script. The default rules protect the data as it " +
 				"was before the fault.",
-			y.sinceVersion2(y.located("fault", y.script(&e.Spec.Fault)))},
+			y.located("fault", y.script(&e.Spec.Fault))},
 		{"scenario", false,
 			"A shell script that injects faults while the learner's client runs. Required if kind is program.",
 			y.script(&e.Spec.Scenario)},
 		{"scenario_timeout", false,
 			"How long the scenario may run before the client is graded. Defaults to 1m.", y.micros(&e.Spec.ScenarioMicros)},
-		{"allow", false, "Exceptions to the default rules.", y.sinceVersion2(y.allow())},
+		{"allow", false, "Exceptions to the default rules.", y.allow()},
 		{"steps", true, "The steps that the learner must complete, in order.", y.list("steps", y.step())},
 		{"any_order", false, "Allows the learner to complete the steps in any order.", y.boolean(&e.Spec.AnyOrder)},
 		{"never", false, "Forbidden conditions. No step can pass while one of them is true.", y.list("never", y.never())},
@@ -405,17 +407,20 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 		{"title", true, "The text shown in the checklist. Word it as a short instruction.", y.text(&step.Title)},
 		{"until", false, "A condition that must become true. Names and values in it must appear in task.md.", y.condition(&step.Until, true)},
 		{"check", false, "A read-only shell script that must succeed. A step needs until, check, or both.",
-			y.sinceVersion2(y.located("check", y.check(&step.Script)))},
+			y.located("check", y.check(&step.Script))},
 		{"final", false,
-			"Whether the step is checked again when the learner finishes. Defaults to true if the step has a check.",
-			y.sinceVersion2(y.boolean(&step.Final))},
+			"Whether the step must still hold at the end. Defaults to true, unless the step has while or holds_until, or " +
+				"its condition only counts requests and faults.",
+			y.boolean(&step.Final)},
+		{"holds_until", false, "The ID of a later step, which passes only if this one still holds. After that, it may be undone.",
+			y.laterStep(&step.HoldsUntil)},
 		{"reboot", false,
 			"The machines that the step asks the learner to reboot. If nothing else remains at a check, the lab reboots them.",
-			y.sinceVersion2(y.texts(&step.Reboot))},
+			y.texts(&step.Reboot)},
 		{"lasting", false,
 			"The services, as MACHINE/SERVICE, and machines whose restart the work must survive. Before the result, the lab " +
 				"restarts those whose configuration has changed since they started.",
-			y.sinceVersion2(y.texts(&step.Lasting))},
+			y.texts(&step.Lasting)},
 		{"while", false,
 			"A condition that must be true at the same time as until. Client requests count from the moment it " +
 				"became true, even if the step was not active yet.", y.condition(&step.While, true)},

@@ -140,6 +140,8 @@ func (g *Grader) seeNow(s *step) (found finding, open bool) {
 	case found.progress < stageMet:
 		return found, true
 	case s.state == Passed || s.state == Holding:
+	case g.missingPrerequisite(s) != nil:
+		return finding{text: "this counts only while an earlier step holds: " + g.missingPrerequisite(s).Title}, false
 	case g.spec.Sealed && s.armed: // no rule holds a step back
 	case len(g.activeNevers()) > 0 && s.state == Failed:
 		return finding{text: "a rule was broken"}, false

@@ -76,6 +76,7 @@ func (g *Grader) finalDue() int64 {
 func (g *Grader) finish(now int64) bool {
 	if slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed && !s.withheld }) {
 		g.setWaiting(false)
+		g.auditing.reported = nil
 		due := g.activity.idleAt(partialSettleMicros)
 		rebooting := g.proof.step != nil // the lab's own reboot must not cost points
 		if !rebooting && (g.final.requested || now >= due && g.final.partialMicros < due) {
@@ -89,8 +90,12 @@ func (g *Grader) finish(now int64) bool {
 		g.setWaiting(!last.withheld)
 		return false
 	}
-	g.setWaiting(false)
 	g.final.retryMicros = now + pollMicros
+	if _, done := g.audit(now); !done {
+		g.setWaiting(!last.withheld)
+		return false
+	}
+	g.setWaiting(false)
 	broken, before := g.brokenRules(), last.withheld
 	reason := strings.Join(slices.Concat(broken, g.activeNevers()), " ")
 	if reason == "" {
@@ -118,12 +123,50 @@ func (g *Grader) finish(now int64) bool {
 func (g *Grader) recheck(now int64) bool {
 	intact := true
 	for _, s := range g.steps {
-		if s.Final && !s.settled && s.state == Passed && !g.holdsNow(s) {
-			s.holdMicros, s.reopened, intact = -1, true, false
-			g.setState(s, Active, now)
+		if (s.Final || g.isStillNeeded(s)) && !g.confirm(s, now) {
+			intact = false
 		}
 	}
 	return intact
+}
+
+// confirm reopens a passed step that no longer holds, and reports false if it did so.
+func (g *Grader) confirm(s *step, now int64) bool {
+	if s.settled || s.state != Passed || g.holdsNow(s) {
+		return true
+	}
+	s.holdMicros, s.reopened = -1, true
+	g.setState(s, Active, now)
+	return false
+}
+
+// isStillNeeded reports whether a step must hold until a later one that has not passed.
+func (g *Grader) isStillNeeded(s *step) bool {
+	if s.HoldsUntil == "" {
+		return false
+	}
+	later := g.steps[g.spec.StepIndex(s.HoldsUntil)]
+	return later.state != Passed && !later.withheld && !later.reopened
+}
+
+// hasPrerequisites confirms the steps that must hold until one whose own condition is true, and reports whether all do.
+func (g *Grader) hasPrerequisites(s *step, now int64) bool {
+	for _, earlier := range g.steps {
+		if earlier.HoldsUntil == s.ID && !s.reopened && s.holdMicros < 0 {
+			g.confirm(earlier, now)
+		}
+	}
+	return g.missingPrerequisite(s) == nil
+}
+
+// missingPrerequisite returns a step that must hold until another one and does not, or nil.
+func (g *Grader) missingPrerequisite(s *step) *step {
+	for _, earlier := range g.steps {
+		if earlier.HoldsUntil == s.ID && earlier.state != Passed {
+			return earlier
+		}
+	}
+	return nil
 }
 
 func (g *Grader) setWaiting(waiting bool) {

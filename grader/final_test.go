@@ -45,7 +45,7 @@ func newOutcomeRun(t *testing.T, change func(*Spec)) *outcomeRun {
 
 // newOutcomeRunOn also lets the test prepare the cluster.
 func newOutcomeRunOn(t *testing.T, prepare func(*Spec, *fakeCluster)) *outcomeRun {
-	spec := &Spec{ID: "x", Title: "X", Version: OutcomeVersion, Steps: []Step{
+	spec := &Spec{ID: "x", Title: "X", Version: Version, Steps: []Step{
 		{ID: "a", Title: "A", Script: "a", Final: true, Points: 1},
 		{ID: "b", Title: "B", Script: "b", Final: true, Points: 2},
 	}}
@@ -186,7 +186,7 @@ func TestRequestCheck(t *testing.T) {
 }
 
 func TestRulesNameTheExceptions(t *testing.T) {
-	spec := Spec{Version: OutcomeVersion, Allow: Allow{Change: []string{"a", "nodes/n#spec"}, Insecure: true}}
+	spec := Spec{Version: Version, Allow: Allow{Change: []string{"a", "nodes/n#spec"}, Insecure: true}}
 	want := []string{
 		"Existing keys must not be deleted, re-created or changed. You may change `a`, `spec` of `nodes/n`.",
 		"The running etcd members must form one cluster.",

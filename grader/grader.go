@@ -33,6 +33,10 @@ type Options struct {
 	Emit func(event.Event)
 	// Inspector is required for check scripts. Without it, the default rules are not enforced.
 	Inspector Inspector
+	// Auditor is required for the rule that nothing is left broken.
+	Auditor Auditor
+	// Trace, if set, gets a script event for each finding of an audit.
+	Trace func(event.Event)
 	// Explain returns what is wrong with the cluster, without revealing a hidden fault. It is called once for each check
 	// that finds an unmet requirement, and may be nil.
 	Explain func() string
@@ -62,6 +66,9 @@ type Grader struct {
 	broken     []Violation
 	verdict    *Verdict
 	inspector  Inspector
+	auditor    Auditor
+	auditing   auditState
+	trace      func(event.Event)
 	activity   activity
 	final      finalCheck
 	proof      rebootProof
@@ -119,7 +126,10 @@ type never struct {
 // New compiles an exercise's conditions and announces the exercise. A mistake
 // in a condition is an error that names the step.
 func New(spec *Spec, o Options) (*Grader, error) {
-	g := &Grader{spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector, explain: o.explainer()}
+	g := &Grader{
+		spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector, auditor: o.Auditor, trace: o.Trace,
+		explain: o.explainer(),
+	}
 	hasScript := slices.ContainsFunc(spec.Steps, func(s Step) bool { return s.Script != "" })
 	if g.inspector == nil && hasScript {
 		return nil, errors.New("an exercise with check scripts needs Options.Inspector")
@@ -211,6 +221,7 @@ func (g *Grader) Observe(e *event.Event) {
 	g.activity.observe(e)
 	g.proof.observe(e)
 	g.restarts.observe(e)
+	g.auditing.observe(e)
 	g.noteInterference(e)
 	g.noteChange(e)
 	if g.incident != nil && !g.done {
@@ -262,6 +273,10 @@ func (g *Grader) Tick(nowMicros int64) {
 		g.judgeEnd(now)
 		return
 	}
+	if g.awaitsWrites(now) { // they move the members' indexes, which must not reopen a step
+		g.judgeNevers()
+		return
+	}
 	due := g.wakes > 0 && now >= g.wakes || g.final.requested
 	if g.judged && g.version == g.model.Version() && !g.timed && !due {
 		return
@@ -270,7 +285,9 @@ func (g *Grader) Tick(nowMicros int64) {
 	g.begin(now)
 	g.judge(now)
 	g.activity.acted = false
-	if g.final.requested {
+	if g.final.requested && g.auditing.writes != nil {
+		g.say(event.Event{Type: event.Check, What: "requested", State: "waiting"}) // the answer follows the writes
+	} else if g.final.requested {
 		g.startProof(now)
 		g.answerRequest(g.sinceLastCommand().failure)
 	} else if g.proof.step != nil && !g.done {
@@ -286,6 +303,7 @@ func (g *Grader) begin(now int64) {
 		return
 	}
 	g.begun = true
+	g.noteRepairs()
 	for _, s := range g.steps {
 		g.follow(s, now)
 		holds, _ := g.holds(s)
@@ -326,7 +344,7 @@ func (g *Grader) judge(now int64) {
 	for g.judgeSteps(now, blocked) {
 		g.activate(now)
 	}
-	if !g.spec.Sealed && (g.spec.Version < OutcomeVersion || g.finish(now)) {
+	if !g.spec.Sealed && g.finish(now) {
 		g.conclude()
 	}
 	g.wakes = g.nextDeadline(now)
@@ -340,10 +358,7 @@ func (g *Grader) follow(s *step, now int64) {
 	if is, err := s.while.Holds(g.model); !is || err != nil {
 		s.whileMicros = 0
 	} else if s.whileMicros == 0 {
-		s.whileMicros = now
-		if g.spec.Version >= OutcomeVersion { // it became true during this tick, so responses in this tick count
-			s.whileMicros = max(1, now-recording.TickMicros)
-		}
+		s.whileMicros = max(1, now-recording.TickMicros) // it became true during this tick, so responses in this tick count
 	}
 }
 
@@ -497,7 +512,7 @@ func (g *Grader) judgeSteps(now int64, blocked bool) (decided bool) {
 
 func (g *Grader) judgeStep(s *step, now int64, blocked bool) {
 	holds, err := g.holds(s)
-	holds = holds && err == nil && s.armed && !blocked
+	holds = holds && err == nil && s.armed && !blocked && g.hasPrerequisites(s, now)
 	switch {
 	case holds && s.holdMicros < 0 && s.late(now):
 		g.decide(s, Failed, now)
@@ -524,6 +539,7 @@ func (g *Grader) heldLongEnough(s *step, now int64) {
 			g.turnMicros = s.holdMicros // what follows it may have begun while it held
 		}
 		g.decide(s, Passed, now)
+		g.noteRepairs()
 	} else if s.state != Holding {
 		g.setState(s, Holding, now)
 	}
@@ -602,10 +618,8 @@ func (g *Grader) nextDeadline(now int64) int64 {
 			consider(s.saidMicros + seenEveryMicros)
 		}
 	}
-	if g.spec.Version >= OutcomeVersion {
-		consider(g.finalDue())
-		consider(now + pollMicros)
-	}
+	consider(g.finalDue())
+	consider(now + pollMicros)
 	return next
 }
 

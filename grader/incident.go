@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/grader/internal/debrief"
 	"quorumlab/lab/condition"
+	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
 )
 
@@ -21,6 +22,7 @@ const (
 	hiddenProblem  = "the cluster responds, but the incident is not fully repaired"
 	escalatedEarly = "you escalated before the repair was verified"
 
+	unrepairedDiagnosis = " A diagnosis earns its point only together with the repair."
 	undiagnosedRecovery = "the cluster recovered automatically, which counts only if you name the cause correctly"
 )
 
@@ -48,6 +50,7 @@ type incidentState struct {
 	recoveredMicros int64  // since when there has been no problem; 0 while there is one
 	problem         string // in full, which may reveal the cause
 	broken          string // the default rules that the last final check found broken
+	hidden          bool   // that is only damage which the learner did not cause, so it may reveal the cause
 }
 
 func (g *Grader) compileIncident() error {
@@ -127,7 +130,7 @@ func (g *Grader) tickIncident(now int64) {
 		feedback = "after the reboot of " + rebooted + ", " + feedback
 	}
 	if feedback == "" && now >= max(in.recoveredMicros+repair.HoldMicros, in.namedMicros+settleOnMachinesMicros) {
-		if g.isRepaired() {
+		if g.isRepaired(now) {
 			g.rebootNext(in.reboots.targets(g.spec.Incident), now)
 			return
 		}
@@ -152,7 +155,7 @@ func (g *Grader) verifySealed(now int64) {
 	case !g.ended:
 	case in.reboots.failed != "":
 		g.endIncident("after the reboot of " + in.reboots.failed + ", " + cmp.Or(in.problem, "the cluster was not stable"))
-	case in.problem == "" && now >= in.recoveredMicros+hold && g.isRepaired():
+	case in.problem == "" && now >= in.recoveredMicros+hold && g.isRepaired(now):
 		g.rebootNext(in.reboots.targets(g.spec.Incident), now)
 	case now >= g.sealed.endMicros+incidentPatienceMicros:
 		g.endIncident(cmp.Or(in.problem, in.broken, "the cluster did not stay healthy"))
@@ -160,9 +163,23 @@ func (g *Grader) verifySealed(now int64) {
 }
 
 // isRepaired is the final check: the default rules, and the repair step without a cached result.
-func (g *Grader) isRepaired() bool {
-	g.incident.broken = strings.Join(g.brokenRules(), " ")
-	return g.incident.broken == "" && g.holdsNow(g.steps[1])
+func (g *Grader) isRepaired(now int64) bool {
+	return g.checkRules(now) && g.incident.broken == "" && g.holdsNow(g.steps[1])
+}
+
+// checkRules updates what is known of the default rules, and reports false if the audit has no result yet.
+func (g *Grader) checkRules(now int64) bool {
+	found, done := g.audit(now)
+	if !done {
+		return false
+	}
+	own := slices.DeleteFunc(slices.Clone(found), func(f damage.Finding) bool { return !f.ByLearner })
+	told := append(g.ruleViolations(), describeDamage(own)...)
+	if g.incident.hidden = len(told) == 0 && len(found) > 0; g.incident.hidden {
+		told = describeDamage(found)
+	}
+	g.incident.broken = strings.Join(abridge(told), " ")
+	return true
 }
 
 // assessRepair returns the first unmet requirement, or "". If the feedback withholds something, detail has it.
@@ -186,7 +203,10 @@ func (g *Grader) assessRepair(now int64) (feedback, detail string) {
 		return "acknowledged writes are missing. Recover them, or escalate if they are gone", ""
 	}
 	if in.broken != "" || in.escalated { // otherwise the rules, which are expensive, wait for the final check
-		in.broken = strings.Join(g.brokenRules(), " ")
+		g.checkRules(now)
+	}
+	if in.hidden {
+		return hiddenProblem, in.broken
 	}
 	if broken := cmp.Or(strings.Join(g.activeNevers(), " "), in.broken); broken != "" {
 		return RuleBroken + broken, ""
@@ -217,10 +237,14 @@ func (g *Grader) endIncident(problem string) {
 		return cmp.Or(strings.Join(quoted, " and "), "no cause")
 	}
 	g.say(event.Event{Type: event.Incident, What: "ended"})
-	if outcome.Correct {
+	switch {
+	case outcome.Correct && problem == "":
 		outcome.Diagnosis = fmt.Sprintf("You correctly named %s.", titles(in.named))
 		g.reportStep(g.steps[0], Passed, outcome.Diagnosis)
-	} else {
+	case outcome.Correct:
+		outcome.Diagnosis = fmt.Sprintf("You correctly named %s.", titles(in.named)) + unrepairedDiagnosis
+		g.reportStep(g.steps[0], Failed, outcome.Diagnosis)
+	default:
 		outcome.Diagnosis = fmt.Sprintf("You named %s. The answer is %s.", titles(in.named), titles(spec.CauseIDs()))
 		g.reportStep(g.steps[0], Failed, outcome.Diagnosis)
 	}

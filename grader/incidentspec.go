@@ -80,8 +80,8 @@ func (i *Incident) Title(id string) string {
 func (s *Spec) checkIncident() error {
 	switch i := s.Incident; {
 	case i == nil:
-	case s.Version != OutcomeVersion || len(s.Steps) != 2 || s.Steps[0].ID != DiagnosisStep || s.Steps[1].ID != RepairStep:
-		return errors.New("incident: expected version 2, with the steps diagnosis and repair")
+	case len(s.Steps) != 2 || s.Steps[0].ID != DiagnosisStep || s.Steps[1].ID != RepairStep:
+		return errors.New("incident: expected the steps diagnosis and repair")
 	case len(i.Causes) == 0 || len(i.Hosts) == 0 || i.DistractionCount < 0:
 		return errors.New("incident: expected causes, hosts and a distractionCount of at least 0")
 	}

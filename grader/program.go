@@ -9,8 +9,8 @@ import "errors"
 func (s *Spec) IsProgram() bool { return s.Scenario != "" }
 
 func (s *Spec) checkProgram() error {
-	if s.IsProgram() && (s.Version < OutcomeVersion || s.World.HasComputers() || s.World.Secure() || s.Incident != nil) {
-		return errors.New("scenario: requires version 2, and a cluster without a topology or TLS")
+	if s.IsProgram() && (s.World.HasComputers() || s.World.Secure() || s.Incident != nil) {
+		return errors.New("scenario: requires a cluster without a topology or TLS")
 	}
 	return nil
 }

@@ -101,7 +101,7 @@ func (g *Grader) followReboot(now int64, healthy bool) (failed bool) {
 		}
 	case test.healthyMicros == 0:
 		test.healthyMicros, test.helped = now, test.helped || g.activity.lastMicros > test.bootedMicros[machine]
-	case now < test.healthyMicros+rebootSteadyMicros || !g.isRepaired():
+	case now < test.healthyMicros+rebootSteadyMicros || !g.isRepaired(now):
 	case test.helped:
 		g.rebootNext(test.pending, now)
 	default:

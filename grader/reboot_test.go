@@ -23,7 +23,7 @@ func newIncidentRun(t *testing.T) *incidentRun {
 	machines := []string{"a", "b", "c"}
 	r := &incidentRun{t: t, serving: true, fakeCluster: fakeCluster{flags: map[string]bool{"repaired": true}}}
 	spec := &Spec{
-		ID: "x", Title: "X", Version: OutcomeVersion, AnyOrder: true,
+		ID: "x", Title: "X", Version: Version, AnyOrder: true,
 		Incident: &Incident{Causes: []Cause{{ID: "cause"}}, Reboot: machines},
 		Steps: []Step{
 			{ID: DiagnosisStep, Until: "False", Points: 1},

@@ -6,9 +6,6 @@ import (
 	"strings"
 )
 
-// OutcomeVersion is the first exercise version with default rules and a final check.
-const OutcomeVersion = 2
-
 // Allow lists an exercise's exceptions to the default rules.
 type Allow struct {
 	// Change and Delete are patterns of keys, or of objects as RESOURCE/[NAMESPACE/]NAME, in which * matches any text.
@@ -18,15 +15,20 @@ type Allow struct {
 	Delete           []string `json:"delete,omitempty"`
 	SeparateClusters bool     `json:"separateClusters,omitempty"`
 	Insecure         bool     `json:"insecure,omitempty"`
+	// Broken lists what may be broken at the end.
+	Broken []Exception `json:"broken,omitempty"`
 }
 
 // Rules describes the default rules that apply to the exercise, for the learner. Backticks mark code.
 func (s *Spec) Rules() (rules []string) {
-	if s.Version < OutcomeVersion || s.IsProgram() {
+	if s.IsProgram() {
 		return nil
 	}
+	if !s.Allow.skipsAudit() {
+		rules = append(rules, s.auditRule())
+	}
 	if s.Incident != nil {
-		return slices.Clone(incidentRules)
+		return slices.Concat(incidentRules, rules)
 	}
 	if !slices.Contains(s.Allow.Delete, "*") {
 		rule := "Existing keys must not be deleted, re-created or changed"
@@ -67,12 +69,15 @@ func exceptions(verb string, patterns []string) string {
 // maxViolations is how many violations are named at a time.
 const maxViolations = 3
 
-// brokenRules describes the current violations of the default rules.
-func (g *Grader) brokenRules() []string { return abridge(g.ruleViolations()) }
+// brokenRules describes the current violations of the default rules. Damage is among them only after an audit, because
+// a task may call for it on the way.
+func (g *Grader) brokenRules() []string {
+	return abridge(append(g.ruleViolations(), describeDamage(g.auditing.reported)...))
+}
 
-// ruleViolations is brokenRules without a limit.
+// ruleViolations describes all violations of the rules about data, clusters and security.
 func (g *Grader) ruleViolations() (found []string) {
-	if g.spec.Version < OutcomeVersion || g.inspector == nil {
+	if g.inspector == nil {
 		return nil
 	}
 	if g.sealed.restarted {

@@ -3,6 +3,7 @@ package grader
 import (
 	"slices"
 
+	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -19,6 +20,9 @@ type sealedState struct {
 	unmet      map[*step]string // the end states that were false since then, with what was seen
 	givenSteps map[*step]bool   // those that were true before the learner did anything
 	givenRules []string         // the default rules that the task's own setup breaks
+
+	givenDamage []damage.Finding // what it leaves for the audit to find
+	leftDamage  []damage.Finding // what the audit has found at the end
 
 	// restarted is set once the lab's restarts have ended. The default rules are then judged as they were before.
 	restarted bool
@@ -66,6 +70,9 @@ func (s *Spec) EndMicros() int64 {
 		reboots := int64(len(s.World.MachineNames()) + 1)
 		micros += incidentPatienceMicros + reboots*(rebootPatienceMicros+rebootSteadyMicros)
 	}
+	if !s.Allow.skipsAudit() { // a write may hang before the patience begins, and again at its end
+		micros += auditPatienceMicros + 2*writePatienceMicros
+	}
 	return micros + 2*pollMicros
 }
 
@@ -82,6 +89,9 @@ func (g *Grader) noteDamage() {
 	st := &g.sealed
 	if st.unmet == nil {
 		st.unmet, st.givenSteps, st.givenRules = map[*step]string{}, map[*step]bool{}, g.ruleViolations()
+		if g.isAudited() {
+			st.givenDamage = g.damage()
+		}
 	}
 	if g.ended && st.endMicros == 0 {
 		st.endMicros = g.model.NowMicros()
@@ -96,6 +106,21 @@ func (g *Grader) noteDamage() {
 func (g *Grader) newViolations() []string {
 	given := func(text string) bool { return slices.Contains(g.sealed.givenRules, text) }
 	return slices.DeleteFunc(g.ruleViolations(), given)
+}
+
+// newDamage describes what the audit has found and the setup did not break. The setup's fault can spread by itself, so in
+// a task that is not solved, only what was traced to the learner counts.
+func (g *Grader) newDamage(solved bool) []string {
+	st := &g.sealed
+	return describeDamage(slices.DeleteFunc(slices.Clone(st.leftDamage), func(f damage.Finding) bool {
+		onBrokenMachine := slices.ContainsFunc(st.givenDamage, func(given damage.Finding) bool {
+			return slices.Equal(given.Machines, f.Machines)
+		})
+		if solved {
+			return slices.ContainsFunc(st.givenDamage, f.Same)
+		}
+		return onBrokenMachine || !f.ByLearner
+	}))
 }
 
 // noteBreach defers the cost of a `never` condition to the end, where it is charged once.
@@ -125,6 +150,10 @@ func (g *Grader) judgeEnd(now int64) {
 		}
 	}
 	if watching {
+		return
+	}
+	var audited bool
+	if st.leftDamage, audited = g.audit(now); !audited {
 		return
 	}
 	met := func(s *step) bool {

@@ -85,13 +85,13 @@ func (g *Grader) damageCost() int {
 func (g *Grader) deductAtEnd() {
 	solved := !slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed })
 	trueNevers := g.activeNevers()
-	brokenDefaults := g.newViolations()
+	brokenDefaults := append(g.newViolations(), g.newDamage(solved)...)
 
 	leftCost := 0
 	if len(trueNevers) > 0 || len(brokenDefaults) > 0 { // D3
 		leftCost = g.damageCost()
 	} else if solved { // D4: only the setup can have broken a default rule
-		brokenDefaults = g.ruleViolations()
+		brokenDefaults = append(g.ruleViolations(), describeDamage(g.sealed.leftDamage)...)
 		leftCost = min(1, len(brokenDefaults))
 	}
 

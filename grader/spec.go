@@ -32,7 +32,7 @@ type Spec struct {
 	Never    []Never `json:"never,omitempty"`
 	Par      Par     `json:"par,omitzero"`
 
-	// Version is 0 or [OutcomeVersion], which the remaining fields require.
+	// Version is the format. [Parse] converts earlier ones.
 	Version int `json:"version,omitempty"`
 	// Fault is a script that runs after Start. The default rules protect the state between the two.
 	Fault string `json:"fault,omitempty"`
@@ -47,7 +47,7 @@ type Spec struct {
 	Scenario string `json:"scenario,omitempty"`
 	// ScenarioMicros ends a scenario that waits for something that the client never does. 0 means one minute.
 	ScenarioMicros int64 `json:"scenarioMicros,omitempty"`
-	// Files are written before Start, in any version.
+	// Files are written before Start.
 	Files []File `json:"files,omitempty"`
 	// HideSetup keeps a page from showing what happened before the first prompt.
 	HideSetup bool `json:"hideSetup,omitempty"`
@@ -71,6 +71,8 @@ type Step struct {
 	Script string `json:"check,omitempty"`
 	// Final marks an end state, which is checked again before the exercise passes.
 	Final bool `json:"final,omitempty"`
+	// HoldsUntil names a later step, which cannot pass unless this one still holds.
+	HoldsUntil string `json:"holdsUntil,omitempty"`
 	// Reboot lists the machines that the step asks the learner to reboot. If nothing else remains at a check, the lab
 	// reboots them.
 	Reboot []string `json:"reboot,omitempty"`
@@ -135,6 +137,7 @@ func Parse(text []byte) (*Spec, error) {
 	if err := dec.Decode(&spec); err != nil {
 		return nil, fmt.Errorf("not an exercise: %w", err)
 	}
+	spec.migrate()
 	return &spec, spec.Check()
 }
 
@@ -150,7 +153,7 @@ func (s *Spec) Check() error {
 		return fmt.Errorf("id: expected lowercase words joined by hyphens, not %q", s.ID)
 	case s.Title == "":
 		return fmt.Errorf("title: expected the exercise's name")
-	case s.Version != 0 && s.Version != OutcomeVersion:
+	case s.Version != Version:
 		return fmt.Errorf("version: this lab does not support version %d", s.Version)
 	case len(s.Steps) == 0:
 		return fmt.Errorf("steps: expected at least one")
@@ -167,6 +170,9 @@ func (s *Spec) Check() error {
 			return fmt.Errorf("steps[%d].id: duplicate step ID %s", i, step.ID)
 		}
 		seen[step.ID] = true
+		if step.HoldsUntil != "" && s.StepIndex(step.HoldsUntil) <= i {
+			return fmt.Errorf("steps[%d].holds_until: %q is not a later step", i, step.HoldsUntil)
+		}
 		for _, name := range step.Reboot {
 			if !s.World.HasComputers() || !slices.Contains(s.World.MachineNames(), name) {
 				return fmt.Errorf("steps[%d].reboot: %q is not a machine of the topology", i, name)

@@ -96,7 +96,7 @@ func (g *Grader) Verdict() Verdict {
 	for _, s := range g.steps {
 		v.Steps, untouched[s.ID] = append(v.Steps, s.report(g.shown)), s.untouched()
 	}
-	v.awaitFinalCheck(g.spec)
+	v.awaitFinalCheck()
 	v.advise(g.spec, untouched)
 	v.score(g.spec, g.lostBy)
 	if g.done {
@@ -121,8 +121,8 @@ func (s *step) report(shown bool) StepReport {
 
 // awaitFinalCheck withholds the last step of a run that ends between that step and the final check. Otherwise a
 // truncated recording could earn full points while it breaks a rule.
-func (v *Verdict) awaitFinalCheck(spec *Spec) {
-	if spec.Version >= OutcomeVersion && !v.Complete && v.StopsAt() == "" {
+func (v *Verdict) awaitFinalCheck() {
+	if !v.Complete && v.StopsAt() == "" {
 		last := &v.Steps[len(v.Steps)-1]
 		last.State, last.Points, last.Explain, last.Seen = Active, 0, "", "the run ended before the final check"
 	}
@@ -238,7 +238,7 @@ func (r *Report) Verdict() Verdict {
 		}
 		v.Steps = append(v.Steps, s)
 	}
-	v.awaitFinalCheck(r.spec)
+	v.awaitFinalCheck()
 	v.advise(r.spec, r.untouched)
 	v.score(r.spec, r.lostBy)
 	return v

@@ -138,7 +138,7 @@ func hasPrefix(path string, prefixes []string) bool {
 // labLayers lists the packages under lab/ from the bottom up, as ARCHITECTURE.md describes them.
 // A name includes its subdirectories, and the prefix internal/ is omitted.
 var labLayers = []struct{ name, packages string }{
-	{"formats", "event recording executable memo sorting"},
+	{"formats", "event recording damage executable memo sorting"},
 	{"simulation", "network disk files pki x509conf secure rpc http1 grpcwire sites"},
 	{"Unix", "shell jq pcre program changes systemd cron nettools packages mirror options"},
 	{"machine", "machine"},

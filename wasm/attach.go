@@ -97,7 +97,8 @@ func (a *attempt) begin(raw []byte) error {
 		a.traced, inspector.Trace = true, a.emitAfterTick()
 	}
 	g, err := grader.New(spec, grader.Options{
-		Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector,
+		Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector, Auditor: a.world.NewAuditor(),
+		Trace:        inspector.Trace,
 		ExplainUnmet: func(unmet grader.Unmet) string { return a.world.ExplanationOf(lab.WhyGoal(unmet)) },
 	})
 	if err != nil {
@@ -112,6 +113,7 @@ func (a *attempt) begin(raw []byte) error {
 	a.recordBaseline = func() {
 		inspector.RecordBaseline()
 		a.world.NoteBaseline()
+		g.NoteBaseline()
 	}
 	a.world.RestrictWhy(lab.WhyRules{
 		Refused: spec.Exam || in.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
@@ -151,10 +153,8 @@ func (a *attempt) start() {
 		return
 	}
 	a.runScript("start", a.spec.Start)
-	if a.spec.Version >= grader.OutcomeVersion {
-		a.recordBaseline()
-		a.runScript("fault", a.spec.Fault)
-	}
+	a.recordBaseline()
+	a.runScript("fault", a.spec.Fault)
 }
 
 func (a *attempt) placeFiles() {

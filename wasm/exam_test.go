@@ -15,7 +15,7 @@ import (
 
 // privateTask injects each kind of fault that a `lab` command can describe, and overwrites a value.
 var privateTask = grader.Spec{
-	ID: "private", Title: "Private", World: recording.World{Members: 7}, Version: grader.OutcomeVersion,
+	ID: "private", Title: "Private", World: recording.World{Members: 7}, Version: grader.Version,
 	Start: "etcdctl put /config SECRET; lab site east add m1,m2; lab site west add m7",
 	Fault: `etcdctl put /config broken; lab disk m1 slow 300ms; lab firewall m2 2379 drop; lab pause m3; lab kill m4
 		lab cut m5 m6; lab loss m1 m5 5; lab latency m1 m6 33ms; lab site east west cut; sleep 3

@@ -60,7 +60,7 @@ func playLines(t *testing.T, spec grader.Spec, inExam bool, lines ...string) (ev
 
 func TestWhyInExercises(t *testing.T) {
 	base := grader.Spec{
-		ID: "why", Title: "Why", World: recording.World{Members: 3}, Version: grader.OutcomeVersion,
+		ID: "why", Title: "Why", World: recording.World{Members: 3}, Version: grader.Version,
 		Steps: []grader.Step{{ID: "never", Title: "Never", Until: "False"}},
 	}
 	for _, test := range []struct {

@@ -3,7 +3,6 @@ summary: Add a fourth member without putting the quorum at risk.
 lesson: grow-and-shrink
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 3, machines: 4}
 start: |
   etcdctl put kept yes

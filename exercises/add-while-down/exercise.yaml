@@ -3,7 +3,6 @@ summary: See why etcd refuses a new member while one is down, and add it safely.
 lesson: replace-a-member
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 3, machines: 4}
 start: |
   etcdctl put name John

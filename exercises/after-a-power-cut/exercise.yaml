@@ -1,4 +1,3 @@
-version: 2
 title: Salvage a cluster after a power cut
 summary: No member starts. Find the newest usable data, and rebuild the cluster from it.
 lesson: no-member-starts

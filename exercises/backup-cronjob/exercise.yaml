@@ -1,4 +1,3 @@
-version: 2
 title: Back up and defragment etcd with CronJobs
 summary: Schedule snapshots and defragmentation as Kubernetes CronJobs.
 lesson: scheduled-backups

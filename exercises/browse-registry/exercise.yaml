@@ -3,7 +3,6 @@ summary: Answer questions about a Kubernetes cluster by reading its keys in etcd
 lesson: put-and-get
 minutes: 8
 level: 1
-version: 2
 vary:
   ns: [shop, monitoring, kube-system]
   svc: [orders, cart, payments]

@@ -3,7 +3,6 @@ summary: Let a member fall behind the retained log, so that the leader must send
 lesson: log-replication
 minutes: 8
 level: 3
-version: 2
 cluster: {members: 3, snapshot_count: 500}
 start: etcdctl put name John
 

@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot the API server
 summary: Repair an API server whose manifest was edited.
 kind: exam

@@ -1,4 +1,3 @@
-version: 2
 title: Back up etcd
 summary: Save an etcd snapshot on a kubeadm node before an upgrade.
 kind: exam

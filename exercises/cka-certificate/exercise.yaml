@@ -1,4 +1,3 @@
-version: 2
 title: Restore access to the cluster
 summary: Make kubectl work again after certificates have expired.
 kind: exam

@@ -1,4 +1,3 @@
-version: 2
 title: Recover a failing Deployment
 summary: Fix a Deployment whose new Pods crash.
 kind: exam

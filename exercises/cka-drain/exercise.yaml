@@ -1,4 +1,3 @@
-version: 2
 title: Perform node maintenance
 summary: Reboot a worker node without interrupting its workloads.
 kind: exam

@@ -1,4 +1,3 @@
-version: 2
 title: Rebuild a control plane node
 summary: Return a control plane node and its etcd member to the cluster after a disk replacement.
 kind: exam

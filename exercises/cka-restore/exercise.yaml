@@ -1,4 +1,3 @@
-version: 2
 title: Restore etcd
 summary: Bring back a deleted Deployment from an etcd snapshot.
 kind: exam

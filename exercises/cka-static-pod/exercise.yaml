@@ -1,4 +1,3 @@
-version: 2
 title: Create a static Pod
 summary: Run a static Pod on a worker node.
 kind: exam

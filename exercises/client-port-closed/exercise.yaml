@@ -3,7 +3,6 @@ summary: Find out what still works when a firewall blocks one member's client po
 lesson: ports
 minutes: 5
 level: 1
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John

@@ -1,4 +1,3 @@
-version: 2
 title: Close an exposed etcd cluster
 summary: Stop a worker node from reading etcd, while the Kubernetes API stays available.
 lesson: restrict-client-port

@@ -3,7 +3,6 @@ summary: Continue a watch whose last revision is no longer in the history.
 lesson: watches
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5 6 7 8; do etcdctl put /jobs/$i new; done

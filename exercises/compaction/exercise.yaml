@@ -3,7 +3,6 @@ summary: Discard the old revisions of a key, and keep its current value.
 lesson: space
 minutes: 5
 level: 2
-version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5 6 7 8 9 10; do etcdctl put config version-$i; done

@@ -3,7 +3,6 @@ summary: Use transactions so that only one of two buyers gets the last item.
 lesson: transactions
 minutes: 7
 level: 2
-version: 2
 vary:
   item: [lamp, chair, kettle]
 cluster: {members: 3}

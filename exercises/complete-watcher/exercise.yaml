@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=../exercise.schema.json
-version: 2
 kind: program
 title: Watch through a leader change, a compaction and a partition
 summary: Write a client that keeps a copy of a prefix up to date while the cluster fails around it.

@@ -1,4 +1,3 @@
-version: 2
 title: Recover from a CORRUPT alarm
 summary: Find the member whose data differs, and make the cluster accept writes again.
 lesson: corruption

@@ -3,7 +3,6 @@ summary: Keep a client working while one of its endpoints is down.
 lesson: ask-any-member
 minutes: 5
 level: 1
-version: 2
 cluster: {members: 3}
 fault: |
   lab kill m1

@@ -3,7 +3,6 @@ summary: Reproduce the outage that a maintenance script causes, and then reclaim
 lesson: space
 minutes: 8
 level: 3
-version: 2
 cluster: {members: 3}
 start: |
   lab load --clients 4 --writes 120 --size 60000

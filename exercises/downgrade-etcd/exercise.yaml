@@ -1,4 +1,3 @@
-version: 2
 title: Complete a failed etcd downgrade
 summary: Finish a rollback that has left one stacked etcd member down.
 lesson: upgrades

@@ -3,7 +3,6 @@ summary: Stop as many of five members as the cluster can tolerate, and keep writ
 lesson: quorum-table
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 5}
 start: etcdctl put name John
 

@@ -3,7 +3,6 @@ summary: Limit two running applications to the keys that they need, and make etc
 lesson: users-and-roles
 minutes: 12
 level: 3
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put /config/currency EUR

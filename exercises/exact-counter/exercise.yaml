@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=../exercise.schema.json
-version: 2
 kind: program
 title: Keep a counter exact when a write's outcome is unknown
 summary: Write a client that counts correctly even when its writes time out.

@@ -5,7 +5,6 @@ lesson: backup-and-restore
 section: save-and-verify-a-snapshot
 minutes: 4
 level: 2
-version: 2
 vary:
   dir: [/opt/backup, /srv/snapshots]
   file: [etcd-monday.db, before-upgrade.db]

@@ -5,7 +5,6 @@ lesson: certificates
 section: expired-certificates
 minutes: 7
 level: 3
-version: 2
 vary:
   which: [server, peer]
   pki: [/etc/kubernetes/pki/etcd, /etc/etcd/pki]

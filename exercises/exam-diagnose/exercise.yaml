@@ -5,7 +5,6 @@ lesson: health
 section: diagnose-several-faults-together
 minutes: 8
 level: 4
-version: 2
 vary:
   cut: [m1, m2]
   slow: [m4, m5]

@@ -5,7 +5,6 @@ lesson: grow-and-shrink
 section: transfer-leadership-before-maintenance
 minutes: 6
 level: 2
-version: 2
 vary:
   who: [m1, m2, m3]
   key: [/maintenance/state, /machines/window]

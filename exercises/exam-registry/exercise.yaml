@@ -5,7 +5,6 @@ lesson: put-and-get
 section: find-kubernetes-objects-in-etcd
 minutes: 6
 level: 2
-version: 2
 vary:
   ns: [kube-system, shop]
   deployment: [frontend, orders, payments]

@@ -5,7 +5,6 @@ lesson: replace-a-member
 section: remove-the-old-member-then-add-the-new-one
 minutes: 7
 level: 3
-version: 2
 vary:
   dead: [m3, m1, m2]
   prefix: [/orders/, /invoices/]

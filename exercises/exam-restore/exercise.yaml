@@ -5,7 +5,6 @@ lesson: backup-and-restore
 section: restore-the-cluster
 minutes: 8
 level: 3
-version: 2
 vary:
   file: [/opt/backup/etcd-monday.db, /srv/snapshots/nightly.db]
   what: [deployments, secrets]

@@ -5,7 +5,6 @@ lesson: space
 section: recovering-from-nospace
 minutes: 6
 level: 3
-version: 2
 vary:
   key: [/ops/room, /tickets/closed]
   value: [made, again]

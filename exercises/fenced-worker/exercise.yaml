@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=../exercise.schema.json
-version: 2
 kind: program
 title: Fence a lock so that a paused holder does no damage
 summary: Write a worker whose writes are rejected once it has lost its lock.

@@ -3,7 +3,6 @@ summary: Use a member's log and metrics to explain a slow read after its cause h
 lesson: slow-requests
 minutes: 10
 level: 3
-version: 2
 vary:
   member: [m1, m2, m3]
   cause: [disk, peer, read]

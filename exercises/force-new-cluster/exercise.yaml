@@ -3,7 +3,6 @@ summary: Two of three disks are lost, and there is no backup. Recover from the s
 lesson: disaster
 minutes: 12
 level: 4
-version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5; do etcdctl put /orders/$i $i; done

@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot an API outage after an etcd restart
 summary: The API server is down, although no configuration has changed. Find the cause and fix it.
 lesson: certificates

@@ -1,4 +1,3 @@
-version: 2
 title: Recover two failed etcd machines
 summary: Regain quorum after two etcd machines have failed for different reasons.
 lesson: machine-faults

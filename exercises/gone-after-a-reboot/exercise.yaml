@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot a member that is down after a reboot
 summary: Find out why a member did not return after a kernel update, and prevent a repeat.
 lesson: start-a-member

@@ -3,7 +3,6 @@ summary: Add two members to a running cluster.
 lesson: grow-and-shrink
 minutes: 10
 level: 3
-version: 2
 cluster: {members: 3, machines: 5}
 start: |
   etcdctl put kept yes

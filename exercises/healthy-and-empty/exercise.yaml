@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot missing Kubernetes objects
 summary: etcd reports that it is healthy, but kubectl cannot find objects. Get them back.
 lesson: kubeadm-troubleshooting

@@ -3,7 +3,6 @@ summary: Recover a cluster whose peer certificate expired overnight.
 lesson: failure-scenarios
 minutes: 9
 level: 4
-version: 2
 cluster: {members: 3, epoch: "2026-11-23T23:59:30Z", tls: {peer: peer-tonight}}
 start: |
   export ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key

@@ -3,7 +3,6 @@ summary: Bring back the Kubernetes data when only one member has a disk left.
 lesson: failure-scenarios
 minutes: 12
 level: 4
-version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   sleep 2

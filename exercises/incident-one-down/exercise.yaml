@@ -3,7 +3,6 @@ summary: Respond to an etcdMembersDown alert while Kubernetes still works.
 lesson: failure-scenarios
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   sleep 1

@@ -3,7 +3,6 @@ summary: Work out which side of a network partition can still serve clients.
 lesson: failure-scenarios
 minutes: 8
 level: 3
-version: 2
 cluster: {members: 5, data: kubernetes}
 start: |
   sleep 1

@@ -3,7 +3,6 @@ summary: Find out why every write takes a second although all members are health
 lesson: failure-scenarios
 minutes: 9
 level: 3
-version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   sleep 1

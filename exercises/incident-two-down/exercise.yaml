@@ -3,7 +3,6 @@ summary: Regain quorum and return to three members when one disk is intact and o
 lesson: failure-scenarios
 minutes: 12
 level: 4
-version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   sleep 6

@@ -1,4 +1,3 @@
-version: 2
 title: Install a three-member etcd cluster
 summary: Turn three machines that have only an operating system into an etcd cluster.
 lesson: install-etcd

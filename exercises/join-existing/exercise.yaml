@@ -3,7 +3,6 @@ summary: Start a member that was added to the cluster but has never run.
 lesson: start-a-member
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 3, machines: 4}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done

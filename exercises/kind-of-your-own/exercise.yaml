@@ -1,4 +1,3 @@
-version: 2
 title: Create a CustomResourceDefinition (CRD)
 summary: Extend the Kubernetes API with a resource for backup plans.
 lesson: exam-practice

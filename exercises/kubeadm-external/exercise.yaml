@@ -1,4 +1,3 @@
-version: 2
 title: Create a cluster with external etcd
 summary: Initialize a control plane against an existing etcd cluster.
 lesson: kubeadm-external-etcd

@@ -1,4 +1,3 @@
-version: 2
 title: Grow the control plane to five nodes
 summary: Join two more control plane nodes, so that the cluster tolerates two failures.
 lesson: kubeadm-ha

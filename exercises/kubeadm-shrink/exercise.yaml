@@ -1,4 +1,3 @@
-version: 2
 title: Shrink the control plane to one node
 summary: Retire two of three control plane nodes without losing the cluster.
 lesson: kubeadm-ha

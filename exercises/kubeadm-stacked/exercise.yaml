@@ -1,4 +1,3 @@
-version: 2
 title: Create a stacked HA cluster with kubeadm
 summary: Build a control plane of three nodes behind a load balancer.
 lesson: kubeadm-ha

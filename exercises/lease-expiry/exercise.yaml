@@ -3,7 +3,6 @@ summary: Let one lease expire, and keep another alive.
 lesson: leases-and-locks
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 3}
 
 steps:

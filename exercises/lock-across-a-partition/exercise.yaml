@@ -3,7 +3,6 @@ summary: See what happens to a lock, and to its holder, when the network splits.
 lesson: leases-and-locks
 minutes: 10
 level: 4
-version: 2
 cluster: {members: 3}
 start: |
   cat > work.sh <<'EOF'

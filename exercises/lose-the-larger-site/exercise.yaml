@@ -3,7 +3,6 @@ summary: Recover in the smaller data center, and keep the old members from retur
 lesson: two-data-centers
 minutes: 25
 level: 4
-version: 2
 vary:
   ahead: [4, 5]
 cluster:

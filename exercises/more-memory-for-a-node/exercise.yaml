@@ -1,4 +1,3 @@
-version: 2
 title: Drain and uncordon a node
 summary: Power off a worker node while its Deployment keeps serving customers.
 lesson: upgrades

@@ -3,7 +3,6 @@ summary: Move leadership to another member before the leader's machine goes down
 lesson: grow-and-shrink
 minutes: 5
 level: 1
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John

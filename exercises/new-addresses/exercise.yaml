@@ -1,4 +1,3 @@
-version: 2
 title: Recover a cluster whose addresses have changed
 summary: Start a cluster again after all of its machines were given new IP addresses.
 lesson: no-member-starts

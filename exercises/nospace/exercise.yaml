@@ -3,7 +3,6 @@ summary: Free enough space for the cluster to accept writes again, and keep ever
 lesson: space
 minutes: 9
 level: 3
-version: 2
 cluster: {members: 3}
 start: |
   for m in m1 m2 m3; do lab stop $m; lab start $m --quota-backend-bytes=1000000; lab wait 4s; done

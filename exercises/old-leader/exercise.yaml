@@ -3,7 +3,6 @@ summary: Test whether a leader that is cut off can return conflicting results.
 lesson: no-split-brain
 minutes: 7
 level: 3
-version: 2
 cluster: {members: 5}
 start: etcdctl put name John
 

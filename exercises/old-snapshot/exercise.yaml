@@ -3,7 +3,6 @@ summary: Rebuild a cluster from last night's snapshot, and find out which writes
 lesson: disaster
 minutes: 10
 level: 4
-version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done

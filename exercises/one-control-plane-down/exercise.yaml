@@ -1,4 +1,3 @@
-version: 2
 title: Deploy while a control plane node is down
 summary: Deploy an application while one of three control plane nodes has no power.
 lesson: topologies

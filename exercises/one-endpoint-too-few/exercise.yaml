@@ -1,4 +1,3 @@
-version: 2
 title: Update the etcd endpoints of the API servers
 summary: Keep the API servers connected after an external etcd member was removed.
 lesson: topologies

@@ -3,7 +3,6 @@ summary: See what happens when the leader can send packets but cannot receive an
 lesson: quorum-and-partitions
 minutes: 7
 level: 3
-version: 2
 cluster: {members: 3}
 
 steps:

@@ -1,4 +1,3 @@
-version: 2
 title: Encrypt Secrets at rest
 summary: Turn on encryption, so that etcd backups no longer reveal Secrets.
 lesson: secrets-at-rest

@@ -3,7 +3,6 @@ summary: Identify the member that clients can reach but its peers cannot.
 lesson: ports
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John

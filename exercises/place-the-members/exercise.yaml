@@ -3,7 +3,6 @@ summary: Move a cluster out of a single site, so that it survives the loss of on
 lesson: placement
 minutes: 12
 level: 3
-version: 2
 cluster:
   members: 3
   sites: ["east=3", "west=m4,m5", "north=m6,m7", "south=m8", "cloud=m9"]

@@ -3,7 +3,6 @@ summary: Show that an isolated follower does not disrupt the leader when it retu
 lesson: elections
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 5}
 
 steps:

@@ -1,4 +1,3 @@
-version: 2
 title: Remove a password from new backups
 summary: Remove a key's old value from the database, so that new snapshots do not contain it.
 lesson: secrets-at-rest

@@ -3,7 +3,6 @@ summary: Use the basic etcdctl commands on a three-member cluster.
 lesson: put-and-get
 minutes: 4
 level: 1
-version: 2
 vary:
   city: [Oslo, Porto, Riga]
   capital: [Athens, Vienna]

@@ -3,7 +3,6 @@ summary: Find out how many of seven members can fail before writes stop.
 lesson: quorum-table
 minutes: 10
 level: 2
-version: 2
 cluster: {members: 7}
 
 steps:

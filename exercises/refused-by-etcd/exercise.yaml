@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot an API server that etcd rejects
 summary: The API server fails to start, although etcd is healthy. Find the cause and fix it.
 lesson: certificates

@@ -1,4 +1,3 @@
-version: 2
 title: Repair a firewall and a slow link
 summary: Find and remove the faults that a network test left on the etcd machines.
 lesson: machine-faults

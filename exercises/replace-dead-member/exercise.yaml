@@ -3,7 +3,6 @@ summary: Return to three healthy members after a machine and its disk were destr
 lesson: replace-a-member
 minutes: 9
 level: 3
-version: 2
 cluster: {members: 3, machines: 4}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done

@@ -1,4 +1,3 @@
-version: 2
 title: Restore etcd on a kubeadm node
 summary: Bring back deleted Kubernetes objects from a snapshot on a single control plane node.
 lesson: exam-practice

@@ -3,7 +3,6 @@ summary: Repair one member whose write-ahead log is damaged, while the other two
 lesson: backup-and-restore
 minutes: 9
 level: 3
-version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done

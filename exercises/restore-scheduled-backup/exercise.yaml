@@ -1,4 +1,3 @@
-version: 2
 title: Restore the right scheduled backup
 summary: Choose the right one of several backups, and bring back two deleted ConfigMaps.
 lesson: scheduled-backups

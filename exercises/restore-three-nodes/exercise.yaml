@@ -1,4 +1,3 @@
-version: 2
 title: Restore etcd on three control plane nodes
 summary: Bring back deleted objects by restoring every member of a stacked etcd cluster.
 lesson: restore-control-planes

@@ -1,4 +1,3 @@
-version: 2
 title: Fix a restore that restored nothing
 summary: A restore script reported success, but the objects are still missing. Get them back.
 lesson: restore-control-planes

@@ -3,7 +3,6 @@ summary: Restart every member in turn without losing quorum.
 lesson: upgrades
 minutes: 10
 level: 3
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John

@@ -4,7 +4,6 @@ kind: runbook
 lesson: backup-and-restore
 minutes: 20
 level: 4
-version: 2
 cluster: {members: 3, machines: 4}
 start: |
   etcdctl put /shop/open yes

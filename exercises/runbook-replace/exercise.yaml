@@ -4,7 +4,6 @@ kind: runbook
 lesson: replace-a-member
 minutes: 20
 level: 4
-version: 2
 cluster: {members: 3, machines: 4}
 start: |
   (n=0; while sleep 0.5; do n=$((n+1)); etcdctl --command-timeout=3s put /clients/counter $n; etcdctl --command-timeout=3s get /clients/counter; done) > /dev/null 2>&1 &

@@ -4,7 +4,6 @@ kind: runbook
 lesson: disaster
 minutes: 25
 level: 4
-version: 2
 cluster: {members: 3}
 start: |
   for i in 1 2 3 4 5; do etcdctl put /orders/$i $i; done

@@ -4,7 +4,6 @@ kind: runbook
 lesson: upgrades
 minutes: 15
 level: 4
-version: 2
 cluster: {members: 3}
 start: |
   (n=0; while sleep 0.3; do n=$((n+1)); etcdctl --command-timeout=5s put /clients/counter $n; done) > /dev/null 2>&1 &

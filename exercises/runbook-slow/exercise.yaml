@@ -4,7 +4,6 @@ kind: runbook
 lesson: slow-disks
 minutes: 20
 level: 4
-version: 2
 cluster: {members: 3, machines: 4}
 start: |
   (n=0; while sleep 0.4; do n=$((n+1)); etcdctl put /clients/counter $n; done) > /dev/null 2>&1 &

@@ -4,7 +4,6 @@ kind: runbook
 lesson: space
 minutes: 20
 level: 4
-version: 2
 cluster: {members: 3}
 start: |
   for m in m1 m2 m3; do lab stop $m; lab start $m --quota-backend-bytes=400000; sleep 3; done

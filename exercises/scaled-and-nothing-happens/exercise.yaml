@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot missing Pods after a restore
 summary: After a restore, etcd is healthy but Pods do not appear. Find the cause and fix it.
 lesson: kubeadm-troubleshooting

@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot a failing kubectl scale
 summary: The cluster looks healthy, but it refuses to scale a Deployment. Find the cause and fix it.
 lesson: space

@@ -1,4 +1,3 @@
-version: 2
 title: Schedule backups and defragmentation
 summary: Set up recurring etcd maintenance on a control plane node that has no backups.
 lesson: scheduled-backups

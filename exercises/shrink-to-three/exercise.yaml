@@ -3,7 +3,6 @@ summary: Decommission two members without losing data.
 lesson: grow-and-shrink
 minutes: 8
 level: 2
-version: 2
 cluster: {members: 5}
 start: |
   etcdctl put kept yes

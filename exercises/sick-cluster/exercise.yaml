@@ -3,7 +3,6 @@ summary: Find two faults in a five-member cluster with etcdctl and metrics.
 lesson: health
 minutes: 8
 level: 3
-version: 2
 cluster: {members: 5}
 start: etcdctl put name John
 fault: |

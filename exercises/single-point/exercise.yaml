@@ -3,7 +3,6 @@ summary: Compare a crash with a lost disk when there is only one member.
 lesson: single-point-of-failure
 minutes: 6
 level: 1
-version: 2
 cluster: {members: 1}
 start: etcdctl put /registry/pods/web-1 running
 allow: {delete: /registry/pods/web-1}

@@ -3,7 +3,6 @@ summary: Make writes fast again when the leader's disk is slow.
 lesson: slow-disks
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John

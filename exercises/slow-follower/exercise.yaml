@@ -3,7 +3,6 @@ summary: Slow down one follower's disk, and see what that does to writes.
 lesson: log-replication
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 3}
 
 steps:

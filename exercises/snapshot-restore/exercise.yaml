@@ -3,7 +3,6 @@ summary: Save a snapshot, lose all three disks, and restore the cluster.
 lesson: backup-and-restore
 minutes: 10
 level: 3
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put /shop/apples 12

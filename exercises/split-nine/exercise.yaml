@@ -3,7 +3,6 @@ summary: See whether any of three groups keeps a quorum.
 lesson: quorum-and-partitions
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 9}
 start: etcdctl put name John
 

@@ -3,7 +3,6 @@ summary: Split a cluster of odd size, and find the side that still accepts write
 lesson: odd-and-even
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 7}
 start: etcdctl put name John
 

@@ -3,7 +3,6 @@ summary: Split a cluster of even size so that neither side has a quorum.
 lesson: quorum-and-partitions
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 6}
 start: etcdctl put name John
 

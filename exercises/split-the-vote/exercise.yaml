@@ -3,7 +3,6 @@ summary: Arrange an election that no candidate wins.
 lesson: elections
 minutes: 8
 level: 3
-version: 2
 cluster: {members: 5}
 
 steps:

@@ -1,4 +1,3 @@
-version: 2
 title: Move from stacked to external etcd
 summary: Move a running cluster's etcd from the control plane node to three dedicated hosts.
 lesson: kubeadm-external-etcd

@@ -3,7 +3,6 @@ summary: Read an outdated value from a member that has missed a write.
 lesson: consistency
 minutes: 7
 level: 2
-version: 2
 vary:
   item: [lamps, chairs, kettles]
 cluster: {members: 3}

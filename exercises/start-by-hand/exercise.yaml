@@ -3,7 +3,6 @@ summary: Start three members with the flags that make them one cluster.
 lesson: start-a-member
 minutes: 10
 level: 3
-version: 2
 cluster: {members: 1, machines: 3}
 fault: |
   etcdctl put old yes

@@ -1,4 +1,3 @@
-version: 2
 title: Recover unreadable Secrets
 summary: Make Secrets readable again after a careless change of the encryption key.
 lesson: secrets-at-rest

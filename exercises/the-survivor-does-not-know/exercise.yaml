@@ -1,4 +1,3 @@
-version: 2
 title: Recover a control plane after a power failure
 summary: Recover from a partition and a power failure without losing the newest objects.
 lesson: failure-scenarios

@@ -3,7 +3,6 @@ summary: Take down one leader after another in a seven-member cluster.
 lesson: leader-and-followers
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 7}
 
 steps:

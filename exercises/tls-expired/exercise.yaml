@@ -3,7 +3,6 @@ summary: Let clients connect again after the members' certificate has expired.
 lesson: certificates
 minutes: 7
 level: 3
-version: 2
 cluster: {members: 3, tls: {server: server-expired}}
 start: |
   (n=0; while sleep 1; do n=$((n+1)); ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key etcdctl --command-timeout=2s put /pulse $n; done) > /dev/null 2>&1 &

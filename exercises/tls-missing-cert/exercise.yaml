@@ -3,7 +3,6 @@ summary: Give etcdctl the certificates that a cluster with mutual TLS requires.
 lesson: certificates
 minutes: 5
 level: 2
-version: 2
 cluster: {members: 3, tls: true}
 
 steps:

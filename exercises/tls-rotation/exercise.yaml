@@ -3,7 +3,6 @@ summary: Replace a certificate before it expires, while an application keeps wri
 lesson: certificates
 minutes: 7
 level: 3
-version: 2
 cluster: {members: 3, epoch: "2026-11-23T23:58:00Z", tls: {server: server-tonight}}
 start: |
   (n=0; while sleep 5; do n=$((n+1)); ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key etcdctl --command-timeout=1s put /pulse $n; done) > /dev/null 2>&1 &

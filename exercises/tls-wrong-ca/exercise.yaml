@@ -3,7 +3,6 @@ summary: Bring back a member that was restarted with an untrusted peer certifica
 lesson: certificates
 minutes: 7
 level: 3
-version: 2
 cluster: {members: 3, tls: true}
 start: |
   etcdctl --cacert=certs/ca.crt --cert=certs/client.crt --key=certs/client.key put name John

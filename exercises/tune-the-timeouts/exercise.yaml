@@ -3,7 +3,6 @@ summary: Stop needless elections in a cluster that spans three sites.
 lesson: timeouts-and-disks
 minutes: 10
 level: 3
-version: 2
 cluster:
   members: 3
   sites: ["east=1", "west=1", "north=1"]

@@ -3,7 +3,6 @@ summary: Test how many failures two members tolerate, and how many three do.
 lesson: two-members
 minutes: 8
 level: 2
-version: 2
 cluster: {members: 2, machines: 3}
 start: etcdctl put name John
 

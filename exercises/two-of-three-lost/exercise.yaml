@@ -3,7 +3,6 @@ summary: Make a cluster accept writes again when only one of three members is ru
 lesson: two-members
 minutes: 7
 level: 2
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John

@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot an etcd Pod that does not start
 summary: Repair an edited etcd manifest without losing the cluster's data.
 lesson: exam-practice

@@ -3,7 +3,6 @@ summary: Get an entry into a leader's log that the cluster later discards.
 lesson: log-replication
 minutes: 8
 level: 3
-version: 2
 cluster: {members: 3}
 start: |
   etcdctl put name John

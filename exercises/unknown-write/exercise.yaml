@@ -3,7 +3,6 @@ summary: Write a key exactly once when you cannot tell whether the first attempt
 lesson: no-split-brain
 minutes: 7
 level: 3
-version: 2
 cluster: {members: 3}
 start: etcdctl put /accounts/anna 100
 

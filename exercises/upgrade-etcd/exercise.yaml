@@ -1,4 +1,3 @@
-version: 2
 title: Upgrade an external etcd cluster
 summary: Upgrade three members that run under systemd, one at a time.
 lesson: etcd-upgrades

@@ -3,7 +3,6 @@ summary: Take a backup that has the latest writes, although one member has misse
 lesson: backup-and-restore
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 3, data: kubernetes}
 start: |
   lab until leader

@@ -3,7 +3,6 @@ summary: Check that a watch reports the writes before and after a leader change.
 lesson: watches
 minutes: 6
 level: 2
-version: 2
 cluster: {members: 3}
 
 steps:

@@ -3,7 +3,6 @@ summary: Send a write to a member that is not the leader, and see it succeed.
 lesson: ask-any-member
 minutes: 5
 level: 1
-version: 2
 cluster: {members: 3}
 
 steps:

@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot connection refused errors from kubectl
 summary: Repair an API server whose manifest was changed while etcd kept running.
 lesson: kube-apiserver

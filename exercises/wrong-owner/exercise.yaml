@@ -1,4 +1,3 @@
-version: 2
 title: Troubleshoot an etcd service that does not start
 summary: Find out why a systemd service has failed since last night's maintenance, and fix it.
 lesson: start-a-member

@@ -1,7 +1,9 @@
 package client
 
 import (
+	"bytes"
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -87,6 +89,27 @@ func ReplyEvent(asked *event.Event, response any, err error) event.Event {
 	return e
 }
 
+// DescribeValues adds to a reply's event, for each read that returned keys, the first and the last of them.
+func DescribeValues(e *event.Event, response any) {
+	switch r := response.(type) {
+	case *api.RangeResponse:
+		if r == nil || len(r.Kvs) == 0 {
+			return
+		}
+		byKey := func(a, b *api.KeyValue) int { return bytes.Compare(a.Key, b.Key) } // a read may ask for another order
+		first, last := slices.MinFunc(r.Kvs, byKey), slices.MaxFunc(r.Kvs, byKey)
+		describe(e, event.Op{Op: "get", Key: shown(first.Key, keyShown), End: shown(last.Key, keyShown)})
+	case *api.TxnResponse:
+		if r == nil {
+			return
+		}
+		for _, op := range r.Responses {
+			DescribeValues(e, op.Range)
+			DescribeValues(e, op.Txn)
+		}
+	}
+}
+
 // DescribeTLS adds to a request's event whether the client presents a certificate, and whether it skips verification
 // of the server's.
 func DescribeTLS(e *event.Event, clientCert, insecure bool) {
@@ -98,7 +121,11 @@ func DescribeTLS(e *event.Event, clientCert, insecure bool) {
 	}
 }
 
-func addTrait(e *event.Event, trait string) { e.What = strings.TrimSpace(e.What + " " + trait) }
+func addTrait(e *event.Event, trait string) {
+	if !strings.Contains(e.What, trait) {
+		e.What = strings.TrimSpace(e.What + " " + trait)
+	}
+}
 
 func describe(e *event.Event, op event.Op) {
 	if len(e.Ops) < opsDescribed {
@@ -113,6 +140,9 @@ func describeOps(e *event.Event, ops []*api.RequestOp, otherwise bool) {
 		case op.Put != nil:
 			describe(e, event.Op{Op: "put", Key: shown(op.Put.Key, keyShown), Value: shown(op.Put.Value, valueShown), Else: otherwise})
 		case op.Range != nil:
+			if op.Range.KeysOnly || op.Range.CountOnly {
+				addTrait(e, "keys-only")
+			}
 			describe(e, event.Op{Op: "get", Key: shown(op.Range.Key, keyShown), End: shown(op.Range.RangeEnd, keyShown), Else: otherwise})
 		case op.DeleteRange != nil:
 			describe(e, event.Op{Op: "delete", Key: shown(op.DeleteRange.Key, keyShown), End: shown(op.DeleteRange.RangeEnd, keyShown), Else: otherwise})

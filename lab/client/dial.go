@@ -594,6 +594,7 @@ func found(ev *event.Event, resp any, w what) {
 	if txn, ok := resp.(*api.TxnResponse); ok {
 		ev.Granted = txn.Succeeded
 	}
+	DescribeValues(ev, resp)
 	r, ok := resp.(*api.RangeResponse)
 	if !ok {
 		return

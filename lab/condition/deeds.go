@@ -33,6 +33,7 @@ type asked struct {
 	cause        event.Cause // of a failure
 	held         bool        // its comparisons
 	parts        []*deed     // of a transaction
+	returned     []event.Op  // the first and the last key of each read that found any
 	atMicros     int64
 	doneMicros   int64 // 0: not answered yet
 }
@@ -50,6 +51,29 @@ const deedsMost = 256
 // that was passed over.
 func (d *deed) carriedOut() bool {
 	return d.outcome == acknowledged && (!d.compares || d.held != d.otherwise)
+}
+
+// found reports whether a read returned the value of a key. A key that begins the range that was read stands for any
+// key in it, as a prefix does, and so does "".
+func (d *deed) found(m *Model, key string) bool {
+	if d.kind != "get" || !d.carriedOut() || strings.Contains(d.traits, "keys-only") {
+		return false
+	}
+	v, exists := m.keys.values[key]
+	isPrefix := key == "" || key == d.key && d.end != "" && !exists
+	tooEarly := exists && d.rev > 0 && d.rev < v.create
+	return slices.ContainsFunc(d.returned, func(span event.Op) bool {
+		within := span.Key < key && (key < span.End || span.End == "\x00") && !tooEarly
+		return key == span.Key || key == span.End || within || isPrefix && covers(d.key, d.end, span.Key)
+	})
+}
+
+// succeeded is carriedOut, except that a read must also have returned the value.
+func (d *deed) succeeded(m *Model, key string) bool {
+	if d.kind == "get" {
+		return d.found(m, key)
+	}
+	return d.carriedOut()
 }
 
 func (d *deed) failed() bool { return d.outcome == failed || d.outcome == unknown }
@@ -116,7 +140,7 @@ func (m *Model) noteAnswered(e *event.Event) {
 		return
 	}
 	a.outcome, a.held, a.doneMicros = outcomeOf(e), e.Granted, e.T
-	a.cause = m.causeOf(e)
+	a.cause, a.returned = m.causeOf(e), e.Ops
 	if e.Member != "" {
 		a.member = e.Member
 	}
@@ -191,8 +215,14 @@ func countDeeds(is func(*deed) bool) func(*Model, arguments) starlark.Value {
 	}
 }
 
+func succeededOf(m *Model, a arguments) starlark.Value {
+	key, _ := a.named()
+	return countDeeds(func(d *deed) bool { return d.succeeded(m, key) })(m, a)
+}
+
 func askedOf(m *Model, a arguments) starlark.Value {
 	var all []starlark.Value
+	key, _ := a.named()
 	for _, d := range deedsOf(m, a) {
 		has := func(trait string) starlark.Value { return starlark.Bool(strings.Contains(d.traits, trait)) }
 		var down []starlark.Value
@@ -204,8 +234,8 @@ func askedOf(m *Model, a arguments) starlark.Value {
 			"member": m.memberOrNone(m.byName[d.member]), "asked_rev": number(d.rev), "compares": starlark.Bool(d.compares),
 			"serializable": starlark.Bool(d.serializable), "at": seconds(d.atMicros),
 			"client_cert": has("client-cert"), "insecure": has("insecure"), "keys_only": has("keys-only"),
-			"repeats": starlark.Bool(d.repeats),
-			"down":    starlark.NewList(down), "cause": stringOrNone(string(d.cause), d.cause != ""),
+			"repeats": starlark.Bool(d.repeats), "found": starlark.Bool(d.found(m, key)),
+			"down": starlark.NewList(down), "cause": stringOrNone(string(d.cause), d.cause != ""),
 		}})
 	}
 	return starlark.NewList(all)

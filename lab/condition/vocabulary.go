@@ -229,6 +229,7 @@ var recordFields = map[string]string{
 	"request.serializable": "whether the read is serializable, so a member may serve it from local data",
 	"request.client_cert":  "whether the client was configured with a certificate",
 	"request.insecure":     "whether the client skips verification of the server's certificate",
+	"request.found":        "whether a read returned the key's value. A read of an absent key is done, but has not found it",
 	"request.keys_only":    "whether a read requests only keys or a count, without values",
 	"request.down":         "the members that were down or paused when the request was sent",
 	"request.at":           "when the request was sent, in simulated seconds",
@@ -454,7 +455,8 @@ var functions = sync.OnceValue(func() map[string]function {
 		"succeeded": {"succeeded(kind, key, m)",
 			`the number of successful client requests since the step became active. The kind is "put", "get" or ` +
 				`"delete" (in any form: by prefix, in a transaction or with curl), "health" (a status or health ` +
-				`request), or a method such as "MemberAdd". The key and the responding member m are optional`, []argument{aString, aKeyOrMember, aMember}, 1, countDeeds((*deed).carriedOut)},
+				`request), or a method such as "MemberAdd". A read counts only if it returned the value. The key and the ` +
+				`responding member m are optional`, []argument{aString, aKeyOrMember, aMember}, 1, succeededOf},
 		"failed": {"failed(kind, key, m)",
 			"like succeeded(), but counts requests that were rejected, timed out or reached no member", []argument{aString, aKeyOrMember, aMember}, 1, countDeeds((*deed).failed)},
 		"unserved": {"unserved(kind, key, m)",
@@ -467,7 +469,7 @@ var functions = sync.OnceValue(func() map[string]function {
 			[]argument{aTime, aTime}, 0, beforeOf},
 		"asked": {"asked(kind, key, m)",
 			"like succeeded(), but lists all matching requests, successful or not, with their arguments and results: " +
-				"r.done, r.outcome, r.cause, r.value, r.member, r.asked_rev, r.compares, r.serializable, r.at", []argument{aString, aKeyOrMember, aMember}, 1, askedOf},
+				"r.done, r.found, r.outcome, r.cause, r.value, r.member, r.asked_rev, r.compares, r.serializable, r.at", []argument{aString, aKeyOrMember, aMember}, 1, askedOf},
 		"retried": {"retried(key)",
 			"the number of times a write with an unknown outcome was retried without first reading the key or using " +
 				"a comparison", []argument{aString}, 0, retriedOf},

@@ -129,6 +129,7 @@ var fieldWords = map[string]string{
 	"request.repeats":      "repeated a comparison that was true before|did not repeat a comparison that was true before",
 	"request.down":         "was sent while these members were down: %s|was sent while no member was down",
 	"request.insecure":     "did not verify the server's certificate|did not skip the verification of the server",
+	"request.found":        "returned the value|returned no value",
 	"request.keys_only":    "asked for no values|asked for values",
 	"request.member":       "went to %s|reached no member",
 	"request.serializable": "was serializable|was linearizable",
@@ -450,7 +451,11 @@ func countedRequests(counts func(*deed) bool, outcome string) phrase {
 // that went elsewhere, or one that would have counted if its step had been active.
 func describeLatest(f *facts, m *Model, a arguments, counts func(*deed) bool) {
 	if list := askedOf(m, a).(*starlark.List); list.Len() > 0 {
-		f.addField(list.Index(list.Len()-1).(record), "done")
+		latest, field := list.Index(list.Len()-1).(record), "done"
+		if a.text(0) == "get" && bool(latest.fields["done"].Truth()) && !bool(latest.fields["found"].Truth()) {
+			field = "found"
+		}
+		f.addField(latest, field)
 		return
 	}
 	key, _ := a.named()

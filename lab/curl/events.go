@@ -27,6 +27,8 @@ type call struct {
 	id     uint64
 	key    []byte
 	body   []byte // the beginning of the answer
+	route  *api.Route
+	end    string // of the range that it asks for
 }
 
 // ask tells that a request is sent.
@@ -44,6 +46,7 @@ func (t *transfer) ask(body []byte) *call {
 	e := event.Event{Type: event.Request, ID: t.NextID(), Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method}
 	c.id = e.ID
 	c.describe(&e, route, body)
+	c.route, c.end = route, e.End
 	client.DescribeTLS(&e, t.cert != "", t.insecure)
 	t.Emit(e)
 	return c
@@ -121,6 +124,7 @@ func (c *call) told(err error, a *http1.Answer) {
 		e.Error, e.Unknown = err.Error(), true
 	case a.Status == 200 && (err == nil || errors.As(err, &f) && f.code == exitWrite):
 		e.OK, e.Rev, e.Granted = true, answer.Header.Revision, answer.Held
+		c.describeValues(&e)
 	case a.Status == 200:
 		e.Error, e.Unknown = err.Error(), true
 	default:
@@ -132,4 +136,16 @@ func (c *call) told(err error, a *http1.Answer) {
 		e.Why, e.Port = cmp.Or(e.Why, string(t.causeOf(err, true))), t.addr.port
 	}
 	t.Emit(e)
+}
+
+// describeValues says which keys a read returned. An answer that is too long to keep counts as the whole range.
+func (c *call) describeValues(e *event.Event) {
+	if c.method != "Range" && c.method != "Txn" {
+		return
+	}
+	if response := c.route.Response(); api.UnmarshalGateway(c.body, response) == nil {
+		client.DescribeValues(e, response)
+	} else if c.method == "Range" && len(c.body) == answerBytes {
+		e.Ops = []event.Op{{Op: "get", Key: clip(c.key), End: cmp.Or(c.end, clip(c.key))}}
+	}
 }

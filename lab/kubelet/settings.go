@@ -21,6 +21,16 @@ type settings struct {
 
 // Main runs the kubelet with command-line arguments until ctx ends, and returns its exit code.
 func (k *Kubelet) Main(ctx context.Context, args []string, log func(line string)) int {
+	s, err := k.readSettings(args, log)
+	if err != nil {
+		log(fmt.Sprintf(`"command failed" err="%v"`, err))
+		return program.ExitFailed
+	}
+	k.run(ctx, s, log)
+	return 0
+}
+
+func (k *Kubelet) readSettings(args []string, log func(line string)) (settings, error) {
 	given := map[string]string{}
 	for i, arg := range args {
 		name, value, hasValue := strings.Cut(arg, "=")
@@ -38,13 +48,11 @@ func (k *Kubelet) Main(ctx context.Context, args []string, log func(line string)
 	s := settings{kubeconfig: given["--kubeconfig"], nodeName: strings.ToLower(given["--hostname-override"])}
 	if file := given["--config"]; file != "" {
 		if err := k.readConfig(file, &s); err != nil {
-			log(fmt.Sprintf(`"command failed" err="failed to load kubelet config file, path: %s, error: %v"`, file, err))
-			return program.ExitFailed
+			return s, fmt.Errorf("failed to load kubelet config file, path: %s, error: %w", file, err)
 		}
 	}
 	s.StaticPodPath = cmp.Or(given["--pod-manifest-path"], s.StaticPodPath)
-	k.run(ctx, s, log)
-	return 0
+	return s, nil
 }
 
 // Run runs the kubelet with kubeadm's settings until ctx ends.

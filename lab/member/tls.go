@@ -34,7 +34,7 @@ func (m *Member) openPorts() (err error) {
 	m.ports.dial = m.cfg.PeerDialTLS
 	if files := m.cfg.PeerTLS; files != nil {
 		m.line("info", "", "embed/etcd.go:544", "starting with peer TLS", field("tls-info", files.String()), field("cipher-suites", suites))
-		if m.ports.peers, err = m.listenConfig(files, m.cfg.Settings.Peer); err != nil {
+		if m.ports.peers, err = ListenConfig(files, m.cfg.Settings.Peer, m.cfg.Settings); err != nil {
 			return err
 		}
 		if m.ports.dial, err = PeerDialConfig(files, m.cfg.Settings); err != nil {
@@ -43,7 +43,7 @@ func (m *Member) openPorts() (err error) {
 	}
 	if files := m.cfg.ClientTLS; files != nil {
 		m.line("info", "", "embed/etcd.go:766", "starting with client TLS", field("tls-info", files.String()), field("cipher-suites", suites))
-		m.ports.clients, err = m.listenConfig(files, m.cfg.Settings.Client)
+		m.ports.clients, err = ListenConfig(files, m.cfg.Settings.Client, m.cfg.Settings)
 	}
 	return err
 }

@@ -13,13 +13,13 @@ import (
 	"quorumlab/lab/secure"
 )
 
-// listenConfig returns the TLS configuration of the client port or the peer port.
-func (m *Member) listenConfig(files *secure.Files, port etcdconfig.TLS) (*tls.Config, error) {
+// ListenConfig returns the TLS configuration of the client port or the peer port.
+func ListenConfig(files *secure.Files, port etcdconfig.TLS, settings *etcdconfig.Config) (*tls.Config, error) {
 	config, err := files.Server()
 	if err != nil {
 		return nil, err
 	}
-	return config, cmp.Or(restrictNames(config, port), m.cfg.Settings.RestrictTLS(config))
+	return config, cmp.Or(restrictNames(config, port), settings.RestrictTLS(config))
 }
 
 // PeerDialConfig returns the TLS configuration with which a member connects to its peers.

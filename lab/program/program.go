@@ -17,7 +17,7 @@ type Start struct {
 	Environ []string // NAME=VALUE, sorted
 	User    string
 	Unit    string       // the systemd unit that starts it, if any
-	By      shell.Author // who started that unit
+	By      shell.Author // who started that unit, or the script that runs the program
 	Dir     string       // the working directory; "" is the root
 	Version string       // of the executable or image, without a "v"; set by the machine
 	// UnitText is the unit's file and drop-ins, as systemd has loaded them.

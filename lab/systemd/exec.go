@@ -64,29 +64,14 @@ func (m *Manager) spawn(u *unit, key, command string) *process {
 	if u.main.running() {
 		environ["MAINPID"] = strconv.Itoa(u.main.pid)
 	}
-	line := strings.TrimLeft(command, "-+!:")
-	prefixes := strings.TrimSuffix(command, line)
-	p := &process{pid: m.machine.PID(), args: splitWords(line), mayFail: strings.Contains(prefixes, "-")}
-	if len(p.args) == 0 {
-		p.args = []string{""}
-	} else if !strings.Contains(prefixes, ":") {
-		p.args = append(p.args[:1:1], expandVariables(p.args[1:], environ)...)
-	}
+	s, mayFail := u.describeStart(command, environ)
+	s.PID = m.machine.PID()
+	p := &process{pid: s.PID, args: s.Args, mayFail: mayFail}
 	if key == "ExecStart" {
 		u.main = p
 	}
-	s := program.Start{
-		PID: p.pid, Args: p.args, User: "root", Unit: u.name, Place: func(name string) string { return name },
-		UnitText: joinSources(u.sources),
-	}
 	if u.job != nil {
 		s.By = u.job.by
-	}
-	if !strings.ContainsAny(prefixes, "+!") {
-		s.User = cmp.Or(u.get("User"), "root")
-	}
-	for _, name := range slices.Sorted(maps.Keys(environ)) {
-		s.Environ = append(s.Environ, name+"="+environ[name])
 	}
 	s.Ended = func(exit int) {
 		m.mu.Lock()
@@ -104,11 +89,33 @@ func (m *Manager) spawn(u *unit, key, command string) *process {
 	return p
 }
 
+// describeStart returns the process of one of a unit's commands, and whether the command has the prefix "-".
+func (u *unit) describeStart(command string, environ map[string]string) (s program.Start, mayFail bool) {
+	line := strings.TrimLeft(command, "-+!:")
+	prefixes := strings.TrimSuffix(command, line)
+	s = program.Start{
+		Args: splitWords(line), User: "root", Unit: u.name, Place: func(name string) string { return name },
+		UnitText: joinSources(u.sources),
+	}
+	if len(s.Args) == 0 {
+		s.Args = []string{""}
+	} else if !strings.Contains(prefixes, ":") {
+		s.Args = append(s.Args[:1:1], expandVariables(s.Args[1:], environ)...)
+	}
+	if !strings.ContainsAny(prefixes, "+!") {
+		s.User = cmp.Or(u.get("User"), "root")
+	}
+	for _, name := range slices.Sorted(maps.Keys(environ)) {
+		s.Environ = append(s.Environ, name+"="+environ[name])
+	}
+	return s, strings.Contains(prefixes, "-")
+}
+
 // prepare sets up the directories and output of a process, or returns the exit code of the step that failed.
 func (m *Manager) prepare(u *unit, s *program.Start) (exit int, problem string) {
 	disk := m.machine.Files()
 	if !shell.HasUser(disk, s.User) {
-		return exitUser, "Failed to determine user credentials: No such process"
+		return exitUser, noSuchUser
 	}
 	for _, name := range u.list("StateDirectory") {
 		dir, user := path.Join("/var/lib", name), cmp.Or(u.get("User"), "root")
@@ -116,11 +123,8 @@ func (m *Manager) prepare(u *unit, s *program.Start) (exit int, problem string) 
 			return program.ExitFailed, "Failed to set up special execution directory in /var/lib: " + files.Reason(err)
 		}
 	}
-	dir, optional := strings.CutPrefix(strings.Replace(u.get("WorkingDirectory"), "~", "/root", 1), "-")
-	if _, err := disk.Stat(dir); err == nil {
-		s.Dir = dir
-	} else if !optional {
-		return exitChdir, "Changing to the requested working directory failed: " + files.Reason(err)
+	if problem := m.enterDirectory(u, s); problem != "" {
+		return exitChdir, problem
 	}
 	var outErr, logErr error
 	s.Stdout, outErr = m.openOutput(u, s, u.get("StandardOutput"))
@@ -130,20 +134,40 @@ func (m *Manager) prepare(u *unit, s *program.Start) (exit int, problem string) 
 	if err := cmp.Or(outErr, logErr); err != nil {
 		return exitStdout, "Failed to set up standard output: " + files.Reason(err)
 	}
-	text, err := disk.ReadFile(s.Args[0])
-	if !m.machine.Knows(s.Args[0]) {
-		return exitExec, fmt.Sprintf("Unable to locate executable '%s': %s",
-			s.Args[0], files.Reason(cmp.Or(err, files.ErrPermission)))
+	if problem := m.execProblem(s.Args); problem != "" {
+		return exitExec, problem
 	}
-	for _, arg := range s.Args {
+	return 0, ""
+}
+
+const noSuchUser = "Failed to determine user credentials: No such process"
+
+// enterDirectory sets the working directory of a process, or returns why it cannot.
+func (m *Manager) enterDirectory(u *unit, s *program.Start) (problem string) {
+	dir, optional := strings.CutPrefix(strings.Replace(u.get("WorkingDirectory"), "~", "/root", 1), "-")
+	if _, err := m.machine.Files().Stat(dir); err == nil {
+		s.Dir = dir
+	} else if !optional {
+		return "Changing to the requested working directory failed: " + files.Reason(err)
+	}
+	return ""
+}
+
+// execProblem returns why a command cannot be executed, or "".
+func (m *Manager) execProblem(args []string) string {
+	text, err := m.machine.Files().ReadFile(args[0])
+	if !m.machine.Knows(args[0]) {
+		return fmt.Sprintf("Unable to locate executable '%s': %s", args[0], files.Reason(cmp.Or(err, files.ErrPermission)))
+	}
+	for _, arg := range args {
 		if len(arg) >= shell.MaxValueBytes { // expandVariables has stopped there
-			return exitExec, fmt.Sprintf("Failed to execute %s: Argument list too long", s.Args[0])
+			return fmt.Sprintf("Failed to execute %s: Argument list too long", args[0])
 		}
 	}
 	if _, _, binary := executable.Parse(text); err == nil && !binary && !bytes.HasPrefix(text, []byte("#!")) {
-		return exitExec, fmt.Sprintf("Failed to execute %s: Exec format error", s.Args[0])
+		return fmt.Sprintf("Failed to execute %s: Exec format error", args[0])
 	}
-	return 0, ""
+	return ""
 }
 
 // openOutput returns a function that writes a line to a StandardOutput= destination.

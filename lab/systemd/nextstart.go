@@ -1,10 +1,13 @@
 package systemd
 
 import (
-	"maps"
+	"cmp"
+	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
+	"quorumlab/lab/program"
 	"quorumlab/lab/shell"
 )
 
@@ -23,38 +26,58 @@ func (m *Manager) UnitText(name string) string { return joinSources(m.read(named
 
 // BootText returns the names and files of the units that the next boot would start, directly or through other units.
 func (m *Manager) BootText() string {
-	names := m.bootUnits()
 	var text strings.Builder
+	for _, u := range m.nextBoot() {
+		text.WriteString(u.name + "\n" + joinSources(u.sources))
+	}
+	return text.String()
+}
+
+// StartsAtBoot reports whether the next boot would start a unit, directly or through another unit.
+func (m *Manager) StartsAtBoot(name string) bool {
+	return slices.ContainsFunc(m.nextBoot(), func(u *unit) bool { return u.name == named(name) })
+}
+
+func (m *Manager) nextBoot() (units []*unit) {
+	names := m.bootUnits()
 	for i := 0; i < min(len(names), maxUnits); i++ {
 		u := &unit{name: named(names[i])}
 		if slices.Contains(names[:i], names[i]) || !m.load(u) {
 			continue
 		}
-		text.WriteString(u.name + "\n" + joinSources(u.sources))
+		units = append(units, u)
 		names = append(names, u.list("Requires", "BindsTo", "Wants")...)
 		if isTimer(u.name) {
 			names = append(names, u.triggers())
 		}
 	}
-	return text.String()
+	return units
 }
 
-// NextCommand returns the arguments and environment that a service would get after a daemon-reload. The arguments are
-// empty if it could not be started.
-func (m *Manager) NextCommand(name string) (args, environ []string) {
+// NextStart returns the main process that a service would get after a daemon-reload, or why systemd could not start it.
+// It takes the steps of spawn that change nothing.
+func (m *Manager) NextStart(name string) (program.Start, error) {
 	u := &unit{name: named(name)}
-	if !m.load(u) {
-		return nil, nil
+	switch {
+	case !m.load(u):
+		return program.Start{}, fmt.Errorf("the unit %s was not found", u.name)
+	case u.masked:
+		return program.Start{}, fmt.Errorf("the unit %s is masked", u.name)
+	case u.invalid:
+		return program.Start{}, fmt.Errorf("the unit %s has a bad setting", u.name)
 	}
-	variables, err := u.environment(m.machine.Files())
+	environ, err := u.environment(m.machine.Files())
 	if err != nil {
-		return nil, nil
+		return program.Start{}, fmt.Errorf("an environment file of %s cannot be loaded: %w", u.name, err)
 	}
-	for _, name := range slices.Sorted(maps.Keys(variables)) {
-		environ = append(environ, name+"="+variables[name])
+	s, _ := u.describeStart(u.get("ExecStart"), environ)
+	if !shell.HasUser(m.machine.Files(), s.User) {
+		return s, errors.New(noSuchUser)
 	}
-	line := strings.TrimLeft(u.get("ExecStart"), "-+!:")
-	return expandVariables(splitWords(line), variables), environ
+	if problem := cmp.Or(m.enterDirectory(u, &s), m.execProblem(s.Args)); problem != "" {
+		return s, errors.New(problem)
+	}
+	return s, nil
 }
 
 // Restart is daemon-reload followed by restart --no-block. A unit that can no longer be started stays stopped, as it

@@ -47,7 +47,7 @@ func Grace(spec *grader.Spec) time.Duration {
 
 // checkTicks bounds the wait for the check at the end of a script. It is 0 if the exercise has no such check.
 func checkTicks(spec *grader.Spec) int {
-	if spec.Version < grader.OutcomeVersion || spec.Exam || spec.Incident != nil || spec.IsProgram() {
+	if spec.Exam || spec.Incident != nil || spec.IsProgram() {
 		return 0
 	}
 	return ticksOf(patience)

@@ -26,8 +26,6 @@ type change struct {
 	weight int // how often it is drawn
 	// keeps: whoever passes by the script passes by the other one as well.
 	keeps bool
-	// lacks: a deed of the script is missing.
-	lacks bool
 	// adds: everything of the script is there, in its order, and something more that
 	// could matter.
 	adds bool
@@ -35,8 +33,6 @@ type change struct {
 }
 
 var changes = []change{
-	{name: "a line removed", weight: 8, lacks: true, make: without(deed)},
-	{name: "a read-only command removed", weight: 1, make: without(look)},
 	{name: "an unrelated command inserted", weight: 4, keeps: true, make: insert(
 		"date", "ls -l", "true", "echo hello", "lab status", "env | grep ETCD", "nosuchcommand", "cat /etc/hosts")},
 	{name: "an invalid command inserted", weight: 4, keeps: true, make: insert(
@@ -48,7 +44,6 @@ var changes = []change{
 	{name: "a long wait inserted", weight: 1, adds: true, make: insert("lab wait 45s")},
 	{name: "an action repeated", weight: 1, adds: true, make: repeat(deed)},
 	{name: "an action run early and then repeated", adds: true, weight: 2, make: tooEarly},
-	{name: "two lines swapped", weight: 1, make: exchange},
 	{name: "another member", weight: 1, make: rename},
 	{name: "an unrelated write inserted", weight: 1, adds: true, make: insert("etcdctl --command-timeout=1s put /notes/today x")},
 	{name: "another election first", weight: 1, adds: true, make: first("lab partition leader", "lab wait 5s", "lab heal", "lab wait 5s")},
@@ -77,30 +72,6 @@ func places(units []unit, k kind) (at []int) {
 		}
 	}
 	return at
-}
-
-func without(k kind) func([]unit, *rand.Rand) []unit {
-	return func(units []unit, r *rand.Rand) []unit {
-		at := places(units, k)
-		if len(at) == 0 {
-			return nil
-		}
-		i := at[r.IntN(len(at))]
-		// What is done twice is not left out by leaving out one of them.
-		if count(units, units[i].text) > 1 {
-			return nil
-		}
-		return slices.Delete(slices.Clone(units), i, i+1)
-	}
-}
-
-func count(units []unit, text string) (n int) {
-	for _, u := range units {
-		if u.text == text {
-			n++
-		}
-	}
-	return n
 }
 
 func insert(lines ...string) func([]unit, *rand.Rand) []unit {
@@ -148,16 +119,6 @@ func tooEarly(units []unit, r *rand.Rand) []unit {
 }
 
 var waits = regexp.MustCompile(`\b(sleep|wait|until|timeout)\b`)
-
-func exchange(units []unit, r *rand.Rand) []unit {
-	if len(units) < 2 {
-		return nil
-	}
-	i := r.IntN(len(units) - 1)
-	changed := slices.Clone(units)
-	changed[i], changed[i+1] = changed[i+1], changed[i]
-	return changed
-}
 
 var aMember = regexp.MustCompile(`\bm[123]\b|10\.0\.0\.1[123]\b`)
 

@@ -8,6 +8,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"hash/fnv"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -26,11 +27,14 @@ type Attempt struct {
 	Base     string   // the script it was made of: solution, alternatives/x, wrong/y
 	Changes  []string // what was done to it
 	Expect   Expect
+	// Harmless is set by [Prober.Try] if the attempt passed, and its damage had no effect or was repaired.
+	Harmless bool
 
 	whole   bool // made of a good script, and no deed is missing
 	base    []unit
 	applied []applied
 	units   []unit
+	remains string // of an attempt with damage: a command that succeeds if that is still there
 }
 
 // applied is a change with the chance it was made with, so that it can be left out.
@@ -41,17 +45,6 @@ type applied struct {
 
 // Script is what is typed.
 func (a *Attempt) Script() string { return join(a.units) }
-
-// Omitted returns the actions of Base that a script does not contain.
-func (a *Attempt) Omitted(script string) (actions []string) {
-	kept := unitsOf(script)
-	for _, u := range a.base {
-		if u.kind == deed && count(kept, u.text) == 0 {
-			actions = append(actions, u.text)
-		}
-	}
-	return actions
-}
 
 // Surprise is an attempt that was judged as it must not be.
 type Surprise struct {
@@ -64,13 +57,13 @@ type Surprise struct {
 // back if its scripts give no more.
 func Attempts(e *exercises.Exercise, seed uint64, n int) []*Attempt {
 	variant := e.ForSeed(seed)
-	r := rand.New(rand.NewPCG(seed, uint64(len(e.ID))<<32+uint64(e.ID[0])<<8+uint64(e.ID[len(e.ID)-1])))
-	var all []*Attempt
-	for _, a := range sabotage(variant, seed) {
-		if len(all) < n && r.IntN(8) < n { // always in a large sample, and with its share in a small one
-			all = append(all, a)
-		}
+	r := randomFor(e, seed)
+	all := Sabotage(e, seed)
+	r.Shuffle(len(all), func(i, j int) { all[i], all[j] = all[j], all[i] })
+	if e.Kind == exercises.Incident { // its scripts are composed, so a mutation could not be traced to a file
+		return all[:min(len(all), n)]
 	}
+	all = all[:min(len(all), (2*n+r.IntN(3))/3)] // two thirds, also on average over small samples
 	seen := map[string]bool{}
 	for range n * 20 {
 		if len(all) == n {
@@ -83,6 +76,12 @@ func Attempts(e *exercises.Exercise, seed uint64, n int) []*Attempt {
 		}
 	}
 	return all
+}
+
+func randomFor(e *exercises.Exercise, seed uint64) *rand.Rand {
+	id := fnv.New64a()
+	id.Write([]byte(e.ID))
+	return rand.New(rand.NewPCG(seed, id.Sum64()))
 }
 
 // draw makes one attempt; nil if a change does not apply.
@@ -109,29 +108,24 @@ func draw(e *exercises.Exercise, seed uint64, r *rand.Rand) *Attempt {
 // apply makes the script, and works out what has to come of it.
 func (a *Attempt) apply(good bool) bool {
 	a.units, a.Changes = a.base, nil
-	keeps, adds, lacks := true, true, 0
+	keeps, adds := true, true
 	for _, do := range a.applied {
 		a.units = do.change.make(a.units, rand.New(rand.NewPCG(do.chance, 1)))
 		if len(a.units) == 0 {
 			return false
 		}
 		a.Changes = append(a.Changes, do.change.name)
-		keeps = keeps && (do.change.keeps || do.change.lacks)
+		keeps = keeps && do.change.keeps
 		adds = adds && (do.change.keeps || do.change.adds)
-		if do.change.lacks {
-			lacks++
-		}
 	}
 	a.whole = good && adds
 	switch {
 	case !keeps:
 		a.Expect = Anything
-	case good && lacks == 0:
+	case good:
 		a.Expect = Passes
-	case !good && lacks == 0, good && a.Base == "solution":
-		a.Expect = Fails // each deed of a solution is needed; an alternative may make a detour
 	default:
-		a.Expect = Anything
+		a.Expect = Fails
 	}
 	return true
 }
@@ -162,23 +156,38 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 			return &Surprise{unchanged, was, join(a.base)}, err
 		}
 	}
-	if len(a.applied) == 0 { // sabotage, whose last line is the point
+	if a.remains != "" {
+		if problem != passes {
+			return &Surprise{a, problem, a.Script()}, nil
+		}
+		remains, err := p.damageRemains(ctx, a)
+		if a.Harmless = !remains; a.Harmless || err != nil {
+			return nil, err
+		}
 		return &Surprise{a, problem, a.Script()}, nil
 	}
 	units, problem, err := p.shrink(ctx, a, problem)
 	return &Surprise{a, problem, join(units)}, err
 }
 
-// crashed starts the problem of an attempt whose player exited.
-const crashed = "has no result: "
+const (
+	// crashed starts the problem of an attempt whose player exited.
+	crashed = "has no result: "
+	// passes is the problem of an attempt that must fail.
+	passes = "passes"
+)
 
-// problem says what is wrong with the judgement of a script; empty if nothing is.
-func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, error) {
+func (p Prober) play(ctx context.Context, a *Attempt, units []unit) (*play.Outcome, error) {
 	e := a.Exercise
-	outcome, err := p.Executor.Play(ctx, &play.Attempt{
+	return p.Executor.Play(ctx, &play.Attempt{
 		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: a.Seed, Script: join(units), Grace: play.Grace(&e.Spec),
 		Checkpoints: p.Checkpoints,
 	})
+}
+
+// problem says what is wrong with the judgement of a script; empty if nothing is.
+func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, error) {
+	outcome, err := p.play(ctx, a, units)
 	var stuck *play.Stuck
 	switch {
 	case ctx.Err() != nil:
@@ -198,7 +207,7 @@ func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, 
 	case (a.Expect == Passes || p.Doubts && a.whole) && !v.Passed && !outcome.Incomplete:
 		return "does not pass: " + why(v), nil
 	case a.Expect == Fails && v.Passed:
-		return "passes", nil
+		return passes, nil
 	}
 	return "", nil
 }

@@ -1,35 +1,89 @@
 package probe
 
 import (
+	"context"
+	"errors"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/exercises"
-	"quorumlab/grader"
+	"quorumlab/lab/damage"
+	"quorumlab/lab/recording"
+	"quorumlab/server/play"
 )
 
-// orWait follows a command that may have no effect. The attempt then never finishes, so it is not reported.
-const orWait = " || read"
+// maxTries bounds the machines on which one line tries its damage, because the solution may have taken some down.
+const maxTries = 3
 
-// sabotage returns attempts that run the solution and then spoil it. None of them may pass. Version 1 exercises get
-// none, because their result is final as soon as the last step passes.
-func sabotage(e *exercises.Exercise, seed uint64) (all []*Attempt) {
-	if e.Spec.Version < grader.OutcomeVersion {
-		return nil
+// Sabotage returns attempts that run the solution with damage, none of which may pass: each entry of the catalog at the
+// end, and one entry after each action. Entries that `allow` excuses are left out.
+func Sabotage(e *exercises.Exercise, seed uint64) (all []*Attempt) {
+	e = e.ForSeed(seed)
+	r := randomFor(e, seed)
+	work, last := unitsOf(e.Solution), []unit(nil)
+	if work == nil { // the input of an editor is no shell syntax
+		work = []unit{{text: strings.TrimSpace(e.Solution)}}
 	}
-	add := func(name, line string) {
-		if line != "" {
-			// The pause lets the steps pass first, so that only the final check can notice.
-			units := []unit{{text: strings.TrimSpace(e.Solution)}, {text: "sleep 20"}, {text: line + orWait}}
-			all = append(all, &Attempt{
-				Exercise: e, Seed: seed, Base: "solution", Changes: []string{name}, Expect: Fails, units: units,
-			})
+	if e.Kind == exercises.Incident { // it ends with `lab resolve`
+		lines := strings.Split(strings.TrimSpace(e.Solution), "\n")
+		work, last = []unit{{text: strings.Join(lines[:len(lines)-1], "\n")}}, []unit{{text: lines[len(lines)-1]}}
+	}
+	add := func(h harm, position int) {
+		line := []unit{{text: h.do}}
+		when := "after " + strconv.Quote(firstLine(work[position-1].text))
+		if position == len(work) { // the pause lets the steps pass first, so that only the final check can notice
+			line, when = slices.Insert(line, 0, unit{text: "sleep 20"}), "at the end"
+		}
+		all = append(all, &Attempt{
+			Exercise: e, Seed: seed, Base: "solution", Changes: []string{h.name + " " + when}, Expect: Fails,
+			units: slices.Concat(work[:position], line, work[position:], last), remains: h.remains,
+		})
+	}
+
+	var harms []harm
+	for _, h := range catalog {
+		machines := slices.DeleteFunc(candidates(&e.World, h.on), func(m recording.Computer) bool {
+			return e.Spec.Allow.Unexcused([]damage.Finding{{Kind: h.kind, Machines: []string{m.Name}}}) == nil
+		})
+		if len(machines) == 0 {
+			continue
+		}
+		r.Shuffle(len(machines), func(i, j int) { machines[i], machines[j] = machines[j], machines[i] })
+		h.do, h.remains = h.commands(&e.World, machines[:min(len(machines), maxTries)])
+		harms = append(harms, h)
+		add(h, len(work))
+	}
+	for _, h := range []harm{{name: "data deleted", do: collateralDamage(e)}, {name: "the repair undone", do: undoRepair(e)}} {
+		if h.do != "" && e.Kind != exercises.Incident {
+			h.do, h.remains = h.do+" && "+done+"=yes", `[ "$`+done+`" ]`
+			add(h, len(work))
 		}
 	}
-	add("collateral damage", collateralDamage(e))
-	add("the repair undone", undoRepair(e))
+	for i := 1; i < len(work) && len(harms) > 0; i++ {
+		if work[i-1].kind != look && !opensSession.MatchString(e.Solution) {
+			add(harms[r.IntN(len(harms))], i)
+		}
+	}
 	return all
+}
+
+// opensSession matches a solution whose lines do not all go to one shell.
+var opensSession = regexp.MustCompile(`(?m)^\s*((sudo +)?(vi|vim|nano) |kubectl .*\bedit |crontab -e|systemctl edit|ssh \S+$|sudo -i)`)
+
+func firstLine(text string) string {
+	line, _, _ := strings.Cut(text, "\n")
+	return line
+}
+
+// damageRemains plays an attempt with damage again, and reports whether that was done and is still there at the end. The
+// solution may repair it, or replace its machine. An attempt has no output, so the answer is a line that waits forever.
+func (p Prober) damageRemains(ctx context.Context, a *Attempt) (bool, error) {
+	question := a.remains + " && read"
+	_, err := p.play(ctx, a, append(slices.Clone(a.units), unit{text: question}))
+	stuck, isStuck := errors.AsType[*play.Stuck](err)
+	return isStuck && stuck.Line == question, ctx.Err()
 }
 
 // collateralDamage returns a command that deletes initial data, or "" if the exercise allows that or has none.

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: The API server's etcd client certificate has expired
 lesson: kubeadm-certificates

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: The API servers have the wrong etcd endpoints
 lesson: kube-apiserver

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A member lost its network link briefly and has reconnected
 lesson: quorum-and-partitions

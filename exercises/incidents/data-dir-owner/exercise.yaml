@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: The data directory has the wrong owner
 lesson: start-a-member

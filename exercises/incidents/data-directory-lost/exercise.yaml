@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: One member has lost its data directory
 lesson: replace-a-member

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: Other files have filled a member's disk
 lesson: machine-faults

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: The database was not defragmented after a large deletion
 lesson: space

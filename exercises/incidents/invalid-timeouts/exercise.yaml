@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: The heartbeat interval is too long for the election timeout
 lesson: elections

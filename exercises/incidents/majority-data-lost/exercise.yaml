@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: Two members have lost their data directories
 lesson: disaster

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A working member was removed from the cluster
 lesson: replace-a-member

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A snapshot was restored on only one member
 lesson: backup-and-restore

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: Every member was restored as a separate cluster
 lesson: restore-control-planes

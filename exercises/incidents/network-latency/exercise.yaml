@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: High network latency between members
 lesson: machine-faults

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: Another process saturates a member's disk
 lesson: slow-disks

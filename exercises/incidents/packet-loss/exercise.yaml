@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: Packet loss between members
 lesson: slow-disks

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A member's peer certificate has expired
 lesson: certificates

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A firewall blocks the peer port
 lesson: machine-faults

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A member was added but never started
 lesson: grow-and-shrink

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: Scheduled patching stopped one member temporarily
 lesson: upgrades

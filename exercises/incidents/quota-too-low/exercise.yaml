@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: One member's quota is set far too low
 lesson: space

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: An upgraded member uses a flag that was removed
 lesson: etcd-upgrades

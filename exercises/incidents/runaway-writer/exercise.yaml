@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A client keeps creating keys and fills the database
 lesson: space

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: Members were downgraded below the cluster version
 lesson: etcd-upgrades

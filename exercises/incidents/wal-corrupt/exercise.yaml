@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A member's write-ahead log is corrupt
 lesson: replace-a-member

@@ -1,4 +1,3 @@
-version: 2
 kind: incident
 title: A machine's clock is wrong
 lesson: machine-faults

@@ -97,14 +97,7 @@ func (a *apiServer) run(ctx context.Context) error {
 	case <-ctx.Done():
 		return nil
 	}
-	if err := a.readOptions(); err != nil {
-		return err
-	}
-	err := a.checkBindAddress()
-	if err != nil {
-		return err
-	}
-	if a.sealing, err = a.encryption(); err != nil {
+	if err := a.configure(); err != nil {
 		return err
 	}
 	dialed, err := a.connect(ctx, strings.Split(a.flags["etcd-servers"], ","))
@@ -161,6 +154,18 @@ func (a *apiServer) run(ctx context.Context) error {
 	}
 	a.tellHealth(ctx, etcd)
 	return nil
+}
+
+// configure is the part of a start that precedes any connection.
+func (a *apiServer) configure() (err error) {
+	if err := a.readOptions(); err != nil {
+		return err
+	}
+	if err := a.checkBindAddress(); err != nil {
+		return err
+	}
+	a.sealing, err = a.encryption()
+	return err
 }
 
 func (a *apiServer) readOptions() (err error) {

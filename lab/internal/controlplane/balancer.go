@@ -65,11 +65,16 @@ func (n *Node) runBalancer(s program.Start) program.Program {
 	return b
 }
 
-// loadBalancerConfig logs an error and returns nil if the file is invalid.
-func (n *Node) loadBalancerConfig(s program.Start) *balancerConfig {
+func (n *Node) readBalancerConfig(s program.Start) (config *balancerConfig, text string, err error) {
 	file, text, err := n.readConfig(s, "/etc/haproxy/haproxy.cfg")
 	config, syntaxErr := parseBalancerConfig(file, text, n.Resolve)
-	if err = cmp.Or(err, syntaxErr); err != nil {
+	return config, text, cmp.Or(err, syntaxErr)
+}
+
+// loadBalancerConfig logs an error and returns nil if the file is invalid.
+func (n *Node) loadBalancerConfig(s program.Start) *balancerConfig {
+	config, text, err := n.readBalancerConfig(s)
+	if err != nil {
 		s.Log("[ALERT]    (1) : config : " + err.Error())
 		return nil
 	}

@@ -73,22 +73,27 @@ func (n *Node) dial(ctx context.Context, file, server string) (*rest.Conn, error
 // dialPatience is how long a program of a node waits for a connection to an API server.
 const dialPatience = 10 * time.Second
 
-// parse reads the flags of one of Kubernetes' programs, and sees whether the files are there that
-// they name. A mistake is printed, and exit is then not 0.
-func (n *Node) parse(s program.Start) (given map[string]string, exit int) {
+// readFlags parses the flags of a Kubernetes program, and requires the files that they name.
+func (n *Node) readFlags(s program.Start) (map[string]string, error) {
 	given, err := flags.Parse(path.Base(s.Args[0]), s.Args[1:])
+	if err != nil {
+		return nil, err
+	}
+	return given, flags.Missing(given, func(name string) ([]byte, error) {
+		text, err := n.Files().ReadFile(s.Path(name))
+		if err != nil {
+			err = secure.OpenError(name, err)
+		}
+		return text, err
+	})
+}
+
+// parse is readFlags for a process that starts. A mistake is printed, and exit is then not 0.
+func (n *Node) parse(s program.Start) (given map[string]string, exit int) {
+	given, err := n.readFlags(s)
 	if misuse := (*flags.Misuse)(nil); errors.As(err, &misuse) {
 		s.Log("Error: " + err.Error())
 		return nil, 1
-	}
-	if err == nil {
-		err = flags.Missing(given, func(name string) ([]byte, error) {
-			text, err := n.Files().ReadFile(s.Path(name))
-			if err != nil {
-				err = secure.OpenError(name, err)
-			}
-			return text, err
-		})
 	}
 	if err != nil {
 		klog(s.Log, "E", "run.go:72", fmt.Sprintf(`"command failed" err=%q`, err))
@@ -100,6 +105,23 @@ func (n *Node) parse(s program.Start) (given map[string]string, exit int) {
 	return given, 0
 }
 
+// kubeconfigOf returns the machine's path of the kubeconfig of the controller manager or the scheduler.
+func (n *Node) kubeconfigOf(s program.Start, given map[string]string) (string, error) {
+	file := given["kubeconfig"]
+	if name := given["config"]; name != "" { // the scheduler's
+		text, err := n.Files().ReadFile(s.Path(name))
+		config, syntaxErr := object.ParseYAML(text)
+		if err = cmp.Or(err, syntaxErr); err != nil {
+			return "", err
+		}
+		s.Log("kube-scheduler: the lab does not simulate the settings in --config, except clientConnection.kubeconfig")
+		if named, ok := object.At(config, "clientConnection", "kubeconfig").(string); ok {
+			file = named
+		}
+	}
+	return s.Path(file), nil
+}
+
 // runClient runs the controller manager or the scheduler: it works while it holds a lease in the
 // API, and ends when it has lost it.
 func (n *Node) runClient(s program.Start) program.Program {
@@ -109,19 +131,11 @@ func (n *Node) runClient(s program.Start) program.Program {
 		if exit != 0 {
 			return exit
 		}
-		if name := given["config"]; name != "" { // the scheduler's
-			text, err := n.Files().ReadFile(s.Path(name))
-			config, syntaxErr := object.ParseYAML(text)
-			if err = cmp.Or(err, syntaxErr); err != nil {
-				log("E", "run.go:72", fmt.Sprintf(`"command failed" err=%q`, err))
-				return 1
-			}
-			s.Log("kube-scheduler: the lab does not simulate the settings in --config, except clientConnection.kubeconfig")
-			if file, ok := object.At(config, "clientConnection", "kubeconfig").(string); ok {
-				given["kubeconfig"] = file
-			}
+		file, err := n.kubeconfigOf(s, given)
+		if err != nil {
+			log("E", "run.go:72", fmt.Sprintf(`"command failed" err=%q`, err))
+			return 1
 		}
-		file := s.Path(given["kubeconfig"])
 		ca, _ := n.Files().ReadFile(s.Path(given["root-ca-file"])) // without one nobody is told whom to trust
 		keeper := n.Connect(file)
 		defer keeper.Close()

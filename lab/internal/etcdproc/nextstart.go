@@ -15,7 +15,8 @@ func (rt *Runtime) ForcesNewCluster(m *machine.Machine) bool {
 	}
 	next := processes[i].Start
 	if next.Unit != "" {
-		next.Args, next.Environ = m.Systemd.NextCommand(next.Unit)
+		fromUnit, _ := m.Systemd.NextStart(next.Unit) // a unit that cannot be loaded gives no arguments
+		next.Args, next.Environ = fromUnit.Args, fromUnit.Environ
 	} else if wrapper := m.Service("etcd"); wrapper != nil && m.ChangedSinceStart(wrapper) != "" {
 		return false // only running the script would show the new flags
 	}

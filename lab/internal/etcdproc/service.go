@@ -23,7 +23,8 @@ import (
 type service struct {
 	*etcdconfig.Config
 	node   *Node
-	behind bool // the cluster may remember more of this member than its data directory has
+	place  func(name string) string // where the machine has a file that the process names; nil without an operating system
+	behind bool                     // the cluster may remember more of this member than its data directory has
 
 	followsOldLeader bool // see member.Config
 
@@ -37,9 +38,10 @@ var onceFlags = []string{
 }
 
 // newService completes and validates a configuration, which it takes over.
-func (rt *Runtime) newService(n *Node, c *etcdconfig.Config) (*service, error) {
+func (rt *Runtime) newService(n *Node, process *etcdProcess, c *etcdconfig.Config) (*service, error) {
 	s := &service{Config: c, node: n}
 	if n.Machine.HasOS() {
+		s.place = process.Path
 		if err := s.useEtcdDefaults(); err != nil {
 			return nil, err
 		}
@@ -143,7 +145,7 @@ func (n *Node) canListen(urls []string, standard int) error {
 // locate converts a path in the configuration to a path in the simulation's filesystem.
 func (s *service) locate(name string) string {
 	if n := s.node; n.Machine.HasOS() {
-		return n.Machine.Files().Global(n.Machine.Files().Resolve(n.kept.Path(name)))
+		return n.Machine.Files().Global(n.Machine.Files().Resolve(s.place(name)))
 	}
 	return program.Start{Dir: Home, Place: path.Clean}.Path(name)
 }

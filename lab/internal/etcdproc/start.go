@@ -57,7 +57,7 @@ const joinAfter = 25 * time.Millisecond
 // start starts a member's process with etcd's flags. The error is what the real
 // one prints before it exits. The caller has made sure that none runs.
 func (rt *Runtime) start(n *Node, config *etcdconfig.Config) error {
-	s, err := rt.newService(n, config)
+	s, err := rt.newService(n, n.kept, config)
 	if err == nil {
 		err = rt.loadTLS(s)
 	} else {

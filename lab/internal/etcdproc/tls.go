@@ -107,7 +107,7 @@ func (rt *Runtime) filesOf(s *service, port etcdconfig.TLS) *secure.Files {
 		ClientCert: port.ClientCertFile, ClientKey: port.ClientKeyFile, Read: rt.readAt(Home),
 	}
 	if n := s.node; n.Machine.HasOS() {
-		files.Read = reader(n.Machine.Files(), n.kept.Path)
+		files.Read = reader(n.Machine.Files(), s.place)
 	}
 	return files
 }

@@ -117,7 +117,7 @@ func (m *Machine) Foreground(p *shell.Process) int {
 	lines, exited := make(chan string, logBacklog), make(chan int, 1)
 	s := program.Start{
 		Args: p.Args, Version: p.Version, Environ: p.Environ(), User: p.User(), Dir: p.Dir,
-		IgnoresHangup: p.IgnoresHangup(),
+		IgnoresHangup: p.IgnoresHangup(), By: p.Author(),
 		Log: func(line string) {
 			select {
 			case lines <- line:

@@ -335,6 +335,9 @@ func (t *Trial) Play(ctx context.Context, executor play.Executor, a *Attempt) {
 		t.Problem = err.Error()
 	default:
 		t.Problem = judgeAttempt(a, outcome)
+		if t.Problem != "" && a.Kind == Good {
+			t.Problem += advice(&a.Exercise.Spec, outcome.Verdict, &trace)
+		}
 		if checks := trace.Checks(outcome.Verdict); t.Problem != "" && len(checks) > 0 {
 			t.Problem += " (" + strings.Join(checks, "; ") + ")"
 		}
@@ -365,8 +368,7 @@ func judgeAttempt(a *Attempt, outcome *play.Outcome) string {
 	case a.Kind == Good && i < 0:
 		return "all steps pass, but the exercise fails: " + violations(v)
 	case a.Kind == Good && strings.HasPrefix(v.Steps[i].Seen, grader.RuleBroken):
-		return fmt.Sprintf("stops at %s: %s If the task needs this, check the patterns under `allow`.",
-			v.Steps[i].ID, v.Steps[i].Seen)
+		return fmt.Sprintf("stops at %s: %s", v.Steps[i].ID, v.Steps[i].Seen)
 	case a.Kind == Good:
 		return fmt.Sprintf("stops at %s: %s%s", v.Steps[i].ID, v.Steps[i].Reason(), violated(v))
 	case v.Passed:
@@ -381,6 +383,24 @@ func judgeAttempt(a *Attempt, outcome *play.Outcome) string {
 		return fmt.Sprintf("passes every step; it should stop at %s", a.stopsAt)
 	case v.Steps[i].ID != a.stopsAt:
 		return fmt.Sprintf("stops at %s instead of %s: %s%s", v.Steps[i].ID, a.stopsAt, v.Steps[i].Reason(), violated(v))
+	}
+	return ""
+}
+
+// advice says how to change an exercise whose solution is stopped by a default, if the task means what that solution does.
+func advice(spec *grader.Spec, v *judge.Verdict, trace *authoring.Trace) string {
+	i := spec.StepIndex(v.StopsAt())
+	if i < 0 {
+		return ""
+	}
+	laterPassed := slices.ContainsFunc(v.Steps[i:], func(s grader.StepReport) bool { return s.State == grader.Passed })
+	switch lines := trace.Proposal(); {
+	case laterPassed && spec.Steps[i].Final && !spec.AnyOrder:
+		return ". The step had passed, but does not hold at the end. If a later step undoes it, set `holds_until` or `final: false`."
+	case len(lines) > 0:
+		return " If the task leaves this on purpose, add under `allow`: `" + strings.Join(lines, "` and `") + "`"
+	case strings.HasPrefix(v.Steps[i].Seen, grader.RuleBroken):
+		return " If the task needs this, check the exceptions under `allow`."
 	}
 	return ""
 }

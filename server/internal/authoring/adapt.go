@@ -41,7 +41,11 @@ func (d *Draft) allowChanges(t *Trace) bool {
 		d.note("`allow.change` covers a whole object. To limit it, append a field, such as `#spec.replicas`.")
 	}
 	note("deletes or re-creates", d.allow.Delete)
-	return len(changed)+len(deleted) > 0
+	if d.allow.Broken = t.Exceptions(); d.allow.Broken != nil {
+		d.note("Your run leaves damage, so `allow.broken` is `%s`. If that was not intended, repair it in solution.sh, and "+
+			"remove the line.", formatExceptions(d.allow.Broken))
+	}
+	return len(changed)+len(deleted)+len(d.allow.Broken) > 0
 }
 
 // withoutRoles returns a copy whose setup names the members that had each role in the run, or nil if it uses no role.

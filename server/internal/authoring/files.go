@@ -14,11 +14,11 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/lab/damage"
 	"quorumlab/lab/recording"
 )
 
 type exerciseFile struct {
-	Version  int
 	Title    string
 	Lesson   string
 	Minutes  int
@@ -42,7 +42,16 @@ type clusterField struct {
 }
 
 type allowField struct {
-	Change, Delete []string `yaml:",omitempty"`
+	Change, Delete []string            `yaml:",omitempty"`
+	Broken         map[damage.Kind]any `yaml:",omitempty,flow"`
+}
+
+func allowOf(allow grader.Allow) allowField {
+	field := allowField{allow.Change, allow.Delete, map[damage.Kind]any{}}
+	for _, e := range allow.Broken {
+		field.Broken[e.Kind] = valueOf(e)
+	}
+	return field
 }
 
 type stepField struct {
@@ -117,8 +126,8 @@ func (d *Draft) Files() fs.FS {
 	encoder := yaml.NewEncoder(text)
 	encoder.SetIndent(2)
 	_ = encoder.Encode(exerciseFile{ // these types always encode
-		Version: grader.OutcomeVersion, Title: d.Title, Lesson: d.Lesson, Minutes: 10, Level: 3, Cluster: clusterOf(d.world),
-		Start: w.write(d.start, true), Fault: w.write(d.fault, true), Allow: allowField{d.allow.Change, d.allow.Delete},
+		Title: d.Title, Lesson: d.Lesson, Minutes: 10, Level: 3, Cluster: clusterOf(d.world),
+		Start: w.write(d.start, true), Fault: w.write(d.fault, true), Allow: allowOf(d.allow),
 		AnyOrder: true, Steps: d.steps(),
 	})
 	task := "Something is wrong with this cluster. Find the cause, and repair it.\n"

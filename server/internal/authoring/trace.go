@@ -27,6 +27,7 @@ type Trace struct {
 	checks        map[string]*event.Event // the latest run of each script
 	passedAtFirst map[string]bool
 	changed       []event.Event // the latest violations of the rule about data
+	broken        []event.Event // the findings of the latest audit that had any
 }
 
 type failure struct {
@@ -51,6 +52,11 @@ func (t *Trace) See(e *event.Event) {
 			t.changed = nil
 		}
 		t.changed = append(t.changed, *e)
+	case "broken":
+		if len(t.broken) > 0 && t.broken[0].T != e.T {
+			t.broken = nil
+		}
+		t.broken = append(t.broken, *e)
 	default:
 		f := failure{t.Exercise.Locate(e), describe(e), e.State == "misused" || usageError.MatchString(e.Text)}
 		at := slices.IndexFunc(t.setup, func(other failure) bool { return other.where == f.where })

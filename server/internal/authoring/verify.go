@@ -161,7 +161,7 @@ func (v Verifier) NoteUngraded(ctx context.Context, d *Draft) {
 			continue
 		}
 		if tried++; tried > maxOmissions {
-			d.note("The repair is long. To find the other commands that no goal needs, run `quorumlab exercise probe`.")
+			d.note("The repair is long, so only its first %d commands were tested for a goal that needs them.", maxOmissions)
 			return
 		}
 		v.Progress(fmt.Sprint("Running the solution without ", a.command))

@@ -31,6 +31,11 @@ func checks(l limits) []check {
 		inWasm   = "WASM_SEED={seed} GOTEST_REPEAT=\"WASM_SEED={seed} \" " + goTest
 		natively = " --player 'dist/native.test -test.run=TestPlayer'"
 		browser  = "PROVE={seed} node static/test/run.mjs browser "
+
+		// Consecutive seeds share out the exercises, so that these rounds cover each once.
+		damageRounds  = 12
+		someExercises = " $(grep -L '^kind: program' exercises/*/exercise.yaml exercises/incidents/*/exercise.yaml |" +
+			" awk 'NR % 12 == {seed} % 12' | xargs dirname)"
 	)
 	histories, historyRounds := inRounds(l.histories, 10)
 	attempts, attemptRounds := inRounds(l.attempts, 100)
@@ -62,6 +67,7 @@ func checks(l limits) []check {
 		{"kubernetes-storage", 1, "make -o test-build test-conformance LEVEL= RUN=TestKubernetesStorage"},
 		{"probe", attemptRounds,
 			fmt.Sprintf("dist/quorumlab exercise probe --first {seed} --seeds 1 --attempts %d", attempts) + jobs + natively},
+		{"damage", damageRounds, "dist/quorumlab exercise probe --damage --first {seed} --seeds 1" + jobs + natively + someExercises},
 		{"linearizability", historyRounds,
 			fmt.Sprintf("dist/quorumlab prove --first {seed*10} --seeds %d --keep dist/failures", histories) + jobs},
 		{"golden-scripts", 1, proving + "-run TestGoldenScriptsRun ./server/cmd/keep"},

@@ -29,6 +29,7 @@ const maxAttempts = 1_000_000
 type probing struct {
 	prober   probe.Prober
 	attempts int
+	damage   bool // the whole catalog, instead of a sample of attempts
 	seeds    int
 	first    uint64
 	out      io.Writer
@@ -41,20 +42,23 @@ func probeCommand(source *labsource.Source) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "probe [flags] [EXERCISE|DIR...]",
 		Short: "Test exercises for grading errors with generated solutions",
-		Long: `probe generates attempts by mutating the scripts of an exercise, and grades them.
-It removes, swaps or repeats lines, rewrites a request in an equivalent form, uses
-a different member, or inserts a wait, an unrelated command or an invalid command.
+		Long: `probe generates attempts from the scripts of an exercise, and grades them.
 
-An attempt that performs every action of the solution must pass. An attempt
-that omits an action must fail. Other attempts are only checked for inconsistent
-results. In version 2 exercises, probe also damages unrelated data or undoes the
-repair after the solution. Both must fail.
+Most of them add damage to the solution, after one of its actions or at its end:
+a stopped member, a blocked port, a full disk, a deleted key, a disabled service
+and so on. Such an attempt must fail, unless the exercise allows that damage or
+the rest of the solution repairs it. --damage tries the whole catalog.
+
+The others rewrite a request in an equivalent form, or insert an unrelated or
+invalid command, which must not change the result. With a wait, a repeated action
+or a different member, the result is only checked for inconsistencies.
 
 For each unexpected result, probe prints the smallest script that reproduces it.
 The exit status is 0 if there are none, and the setup and the solution work with
 every seed. Without arguments, probe tests a sample of the built-in exercises.
 The same seeds always generate the same attempts.`,
 		Example: `  quorumlab exercise probe kill-the-leader
+  quorumlab exercise probe --damage --seeds 1 exercises/my-exercise
   quorumlab exercise probe --attempts 5000 --seeds 20 --player 'node dist/player.js'`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := cli.CheckSeeds(p.first, p.seeds, with.Jobs); err != nil {
@@ -63,13 +67,16 @@ The same seeds always generate the same attempts.`,
 			if p.attempts < 1 || p.attempts > maxAttempts {
 				return fmt.Errorf("--attempts: expected 1 to %d, not %d", maxAttempts, p.attempts)
 			}
+			if p.damage && cmd.Flags().Changed("attempts") {
+				return errors.New("--attempts cannot be combined with --damage, which tries the whole catalog")
+			}
 			p.out, p.progress = cmd.OutOrStdout(), cmd.ErrOrStderr()
 			all, err := exercisesToProbe(args, p.progress)
 			if err != nil {
 				return err
 			}
 			list := p.share(all)
-			if err := checkCoverage(list, all, len(args) == 0); err != nil {
+			if err := checkCoverage(list, all, len(args) == 0); err != nil && !p.damage {
 				return err
 			}
 			if err := with.Start(cmd.Context()); err != nil {
@@ -81,6 +88,7 @@ The same seeds always generate the same attempts.`,
 		},
 	}
 	cmd.Flags().IntVar(&p.attempts, "attempts", 500, "total number of attempts across all exercises")
+	cmd.Flags().BoolVar(&p.damage, "damage", false, "try every kind of damage with each seed, and nothing else")
 	cmd.Flags().IntVar(&p.seeds, "seeds", 5, "number of seeds to distribute the attempts over")
 	cmd.Flags().Uint64Var(&p.first, "first", 1, "first random seed")
 	cmd.Flags().BoolVar(&p.prober.Doubts, "doubts", false,
@@ -97,7 +105,7 @@ func exercisesToProbe(args []string, notes io.Writer) ([]*exercises.Exercise, er
 		all, err := exercises.All()
 		return slices.DeleteFunc(slices.Clone(all), course.IsProgram), err
 	}
-	const unsupported = "probe does not support incidents or programming exercises"
+	const unsupported = "probe does not support programming exercises"
 	var all []*exercises.Exercise
 	for _, arg := range args {
 		some, err := exercisesIn(arg)
@@ -106,14 +114,14 @@ func exercisesToProbe(args []string, notes io.Writer) ([]*exercises.Exercise, er
 		}
 		var skipped []string
 		for _, e := range some {
-			if e.Kind == exercises.Incident || course.IsProgram(e) {
+			if course.IsProgram(e) {
 				skipped = append(skipped, e.ID)
 			} else {
 				all = append(all, e)
 			}
 		}
 		if len(skipped) == len(some) {
-			return nil, fmt.Errorf("%s: %s; use `quorumlab exercise check` or `up`", arg, unsupported)
+			return nil, fmt.Errorf("%s: %s; use `quorumlab up`", arg, unsupported)
 		} else if len(skipped) > 0 {
 			fmt.Fprintf(notes, "note: skipping %s, because %s\n", strings.Join(skipped, ", "), unsupported)
 		}
@@ -132,7 +140,7 @@ func exercisesIn(arg string) ([]*exercises.Exercise, error) {
 			return nil, fmt.Errorf("%s is not a directory, and %w", arg, err)
 		}
 	}
-	return course.LoadFolder(arg)
+	return course.ExercisesToCheck([]string{arg})
 }
 
 // checkCoverage refuses a probe that would also succeed if an exercise passed no attempt at all. A sample of the
@@ -148,7 +156,7 @@ func checkCoverage(list []*probe.Attempt, all []*exercises.Exercise, isSample bo
 		return nil
 	}
 	for _, e := range all {
-		if !covered[e.ID] {
+		if !covered[e.ID] && e.Kind != exercises.Incident { // an incident gets only damage
 			return fmt.Errorf("no attempt at %s must pass, so the probe would prove nothing; raise --attempts", e.ID)
 		}
 	}
@@ -161,8 +169,11 @@ func (p *probing) share(all []*exercises.Exercise) (list []*probe.Attempt) {
 	places := len(all) * p.seeds
 	for i := range places {
 		n := p.attempts*(i+1)/places - p.attempts*i/places
-		if n > 0 {
-			list = append(list, probe.Attempts(all[i%len(all)], p.first+uint64(i/len(all)), n)...)
+		e, seed := all[i%len(all)], p.first+uint64(i/len(all))
+		if p.damage {
+			list = append(list, probe.Sabotage(e, seed)...)
+		} else if n > 0 {
+			list = append(list, probe.Attempts(e, seed, n)...)
 		}
 	}
 	return list
@@ -206,6 +217,9 @@ func (p *probing) run(ctx context.Context, list []*probe.Attempt, jobs int) erro
 	}
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
 		console.Count(len(list), "attempt"), expected(list), console.Count(surprises, "unexpected result"))
+	if harmless := len(slices.DeleteFunc(slices.Clone(list), func(a *probe.Attempt) bool { return !a.Harmless })); harmless > 0 {
+		fmt.Fprintf(p.progress, "note: in %s, the damage had no effect or was repaired\n", console.Count(harmless, "attempt"))
+	}
 	if surprises > 0 {
 		return &console.Failure{Text: "some attempts were graded incorrectly"}
 	}
@@ -294,11 +308,6 @@ func (p *probing) print(s *probe.Surprise) {
 		a.Exercise.ID, a.Seed, expectations[a.Expect], s.Problem, a.Base, strings.Join(a.Changes, " and "))
 	for line := range strings.Lines(s.Script) {
 		fmt.Fprint(p.out, "    "+line)
-	}
-	if a.Expect == probe.Fails && a.Base == "solution" {
-		for _, action := range a.Omitted(s.Script) {
-			fmt.Fprintln(p.progress, "  omitted:", action)
-		}
 	}
 	fmt.Fprintln(p.out)
 }

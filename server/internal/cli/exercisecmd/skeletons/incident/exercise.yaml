@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=../exercise.schema.json
-version: 2
 kind: incident
 title: TITLE
 lesson: machine-faults

@@ -1,5 +1,4 @@
 # yaml-language-server: $schema=../exercise.schema.json
-version: 2
 title: TITLE
 lesson: kube-apiserver
 minutes: 5

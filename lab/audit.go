@@ -1,0 +1,27 @@
+package lab
+
+import (
+	"quorumlab/lab/internal/controlplane"
+	"quorumlab/lab/internal/etcdproc"
+	"quorumlab/lab/internal/explain"
+	"quorumlab/lab/kube/kubeconfig"
+	"quorumlab/lab/program"
+)
+
+// NewAuditor returns the grader's means to find what is broken in the cluster.
+func (w *World) NewAuditor() *explain.Auditor {
+	return w.why.NewAuditor(startup{w.kube, w.etcd}, w.config.Shell)
+}
+
+// startup implements explain.Startup.
+type startup struct {
+	*controlplane.Runtime
+	etcd *etcdproc.Runtime
+}
+
+func (s startup) Rehearse(machine, name string, next program.Start) (*kubeconfig.Context, error) {
+	if name == "etcd" {
+		return nil, s.etcd.Rehearse(s.etcd.Node(machine), next)
+	}
+	return s.Runtime.Rehearse(machine, name, next)
+}
