@@ -95,9 +95,8 @@ steps:
   - id: rebuilt
     title: Get three healthy voting members with the same data
     until: >
-      len(voters) == 3 and not learners and leader and all([m.healthy and m.client_port for m in voters]) and
+      len(voters) == 3 and not learners and leader and all([m.healthy for m in voters]) and
       (all([m.hash == leader.hash for m in voters]) or unmet("the members have different data"))
-    final: true
     points: 2
     hints:
       - >-

@@ -26,7 +26,6 @@ steps:
     until: api and object("deployments", "shop/{{deployment}}").there
     check: |
       kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 10s
     points: 4
     credit:
@@ -41,7 +40,6 @@ steps:
     until: >
       object("deployments", "shop/{{deployment}}").wanted == 4 and object("deployments", "shop/{{deployment}}").ready ==
       4
-    final: true
     hold: 3s
     points: 2
     credit:

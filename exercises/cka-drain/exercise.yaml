@@ -22,6 +22,7 @@ steps:
     until: >
       "SchedulingDisabled" in object("nodes", "{{node}}").state and (len([p for p in pods("") if p.node == "{{node}}"])
       <= 1 or unmet("the node still runs Pods that do not belong to a DaemonSet"))
+    final: false
     points: 3
     credit:
       - when: >
@@ -43,7 +44,6 @@ steps:
     until: >
       machine("{{node}}").boots > 0 and process("{{node}}", "kubelet").up and object("nodes", "{{node}}").state ==
       "Ready"
-    final: true
     hold: 3s
     points: 2
     explain: >

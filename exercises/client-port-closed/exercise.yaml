@@ -13,6 +13,7 @@ steps:
   - id: seen
     title: Make a write to `/through/m2` through m2 fail
     until: not m2.client_port and unserved("put", "/through/m2", m2)
+    final: false
     hints:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.12:2379 etcdctl put /through/m2 1`"
     explain: >
@@ -30,8 +31,7 @@ steps:
 
   - id: open
     title: Open the port, and write `/through/m2` through m2
-    until: m2.client_port and succeeded("put", "/through/m2", m2) and m2.healthy and committed("/through/m2") != None
-    final: true
+    until: m2.client_port and succeeded("put", "/through/m2", m2) and committed("/through/m2") != None
     hints:
       - "`lab firewall m2 2379 accept`, and write through m2 again."
 

@@ -25,7 +25,6 @@ steps:
   - id: same-step
     title: Write the stock and the owner in the same transaction
     until: committed("/stock/{{item}}") == "0" and mod("/stock/{{item}}") == mod("/owner/{{item}}")
-    final: true
     hints:
       - Put both writes into one transaction. Then they share one revision.
     explain: >
@@ -38,7 +37,6 @@ steps:
       committed("/owner/{{item}}") == "anna" and version("/owner/{{item}}") == 1 and
       (any([r.repeats and r.value == "bert" for r in asked("put", "/owner/{{item}}")]) or
       unmet("Bert's transaction must have the same comparison as Anna's"))
-    final: true
     points: 2
     hints:
       - Run the same transaction with the name `bert`. Its comparison fails, so etcd runs the failure branch.

@@ -29,9 +29,6 @@ steps:
         expect "The version of etcd at $endpoint" 3.6 ${version%.*}
       done
       expect "Storage versions" 3.6.0 "$(echo "$status" | jq -r '.[].Status.storageVersion' | sort -u | xargs)"
-      for node in controlplane-{1,2,3}; do
-        ssh $node pgrep -x kubelet || fail "The kubelet on $node is not running, so its manifests are not in effect"
-      done
     points: 3
     hints:
       - Run `etcdctl downgrade enable 3.6`, and wait until `etcdctl endpoint status --cluster` shows storage version 3.6.0.

@@ -49,7 +49,6 @@ steps:
     until: >
       mod("{{key}}") > first.revision and leader and
       all([m.leader == leader and (succeeded("health", m) or succeeded("Range", m)) for m in [m1, m2, m3]])
-    final: true
     points: 2
     explain: >
       Check every member. On a real cluster, each has its own certificate files.
@@ -60,7 +59,6 @@ steps:
       str(committed("/answers/expired")).strip() == "{{which}}" and version("/answers/expired") <= 2 and
       all([name == "{{which}}" or name not in r.value.lower() for r in asked("put", "/answers/expired") if r.done
       for name in ("server", "peer")])
-    final: true
     hold: 10s
     stays: true
     points: 2

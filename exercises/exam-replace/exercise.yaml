@@ -30,7 +30,6 @@ steps:
   - id: added
     title: m4 is a member
     until: m4.voter or m4.learner
-    final: true
     points: 2
     explain: >
       A voting member counts toward quorum as soon as it is added. Until m4 runs, the cluster cannot tolerate a failure.
@@ -39,9 +38,7 @@ steps:
     title: Three voting members are healthy and have all the data
     until: >
       m4.voter and not {{dead}}.voter and not missing("{{prefix}}") and len(members) == 3 and len(voters) == 3 and
-      leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    check: expect_peer_urls
+      leader and all([m.healthy and m.rev >= first.revision for m in members])
     hold: 2s
     points: 4
     credit:

@@ -15,9 +15,9 @@ fault: |
 
 steps:
   - id: safe
-    title: Save a snapshot of m1 in `survivor.db`
+    title: Save a snapshot of m1 in `survivor.db`, and keep it
     until: >
-      saved("survivor.db") and saved("survivor.db").rev >= first.revision and len(voters) == 3 and
+      saved("survivor.db") and saved("survivor.db").rev >= first.revision and
       (all([before(saved("survivor.db").at, m.changed_at) for m in machines]) or
       unmet("a member was started, wiped or restored before you saved survivor.db. Start over, and save it first"))
     points: 2
@@ -30,6 +30,7 @@ steps:
   - id: alone
     title: Make m1 a single-member cluster, and write `alone` to it
     until: members == [m1] and leader == m1 and acked("alone") != None
+    final: false
     points: 2
     hints:
       - >-
@@ -44,9 +45,7 @@ steps:
     title: Get three healthy voting members with all the data
     until: >
       members == [m1, m2, m3] and not learners and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
-      missing("/orders/")
-    check: expect_peer_urls
+      all([m.healthy and m.rev >= first.revision for m in members]) and not missing("/orders/")
     points: 4
     credit:
       - when: len(voters) == 2 and leader and all([m.healthy for m in voters])

@@ -7,12 +7,18 @@ cluster: {members: 3, machines: 5}
 start: |
   etcdctl put kept yes
   sleep 6
+allow:
+  broken: {member: 2}
 
 steps:
   - id: five
     title: Grow to five healthy voting members with all the data
     until: len(voters) == 5 and leader and all([m.healthy and m.rev >= first.revision for m in voters])
-    check: expect_peer_urls
+    # The audit does not dial a member that is down, and the next step may take down m4 and m5.
+    check: |
+      for url in $(etcdctl member list -w json | jq -r '.members[].peerURLs[]'); do
+        case $url in http://*:2380) ;; *) fail "No member accepts peer connections at $url" ;; esac
+      done
     final: false # the next step takes members down
     points: 4
     credit:

@@ -14,7 +14,6 @@ steps:
   - id: named
     title: Write the name of the member that failed to `/incident`
     until: str(committed("/incident")).strip() in [m.name for m in [[m for m in machines if m != first.leader][0]]]
-    final: true
     hints:
       - Run `etcdctl endpoint health`. Two members respond, and one refuses the connection.
       - For example, if m2 is down, run `etcdctl put /incident m2`.
@@ -23,10 +22,11 @@ steps:
       still form a quorum.
 
   - id: backup
-    title: Save a snapshot in `before.db` before you start any member
+    title: Save a snapshot in `before.db` before you change any member, and keep it
     until: >
       saved("before.db") and saved("before.db").rev >= first.revision and
-      all([before(saved("before.db").at, m.changed_at) for m in members if m.starts])
+      (all([before(saved("before.db").at, m.changed_at) for m in machines]) or
+      unmet("a member was started, wiped or restored before you saved before.db. Start over, and save it first"))
     points: 2
     hints:
       - Another failure would stop all writes, so take a backup first. It takes only a second.
@@ -35,11 +35,10 @@ steps:
         save before.db`
 
   - id: back
-    title: Keep the snapshot, and get all three members healthy with all the data
+    title: Get all three members healthy with all the data
     until: >
-      saved("before.db") and len(members) == 3 and len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+      len(members) == 3 and len(voters) == 3 and leader and
+      all([m.healthy and m.applied == leader.applied for m in members])
     hold: 2s
     points: 2
     hints:
@@ -51,6 +50,9 @@ never:
   - when: version("/incident") > 2 or committed("/incident") != None and times_written("/incident") == 3
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1
+  - when: not saved("before.db") and count([not m.up for m in [m1, m2, m3]]) > 1
+    say: You took a healthy member down without a snapshot in `before.db`. Start over, and save it first.
+    fatal: true
   - when: quorum_lost
     say: The cluster lost quorum, so the Kubernetes API is unavailable too. Keep at least two members running and connected.
     costs: 2

@@ -4,12 +4,13 @@ lesson: install-etcd
 minutes: 25
 level: 3
 cluster: {topology: bare}
+allow:
+  broken: {restart: [server-1]} # the API server may be a background job
 
 steps:
   - id: cluster
     title: Form a healthy cluster of three members
     until: len(voters) == 3 and leader and all([m.healthy for m in voters])
-    final: true
     points: 3
     hints:
       - "Create the certificates first. The peer URLs are stored at the first start, including their scheme."
@@ -49,7 +50,6 @@ steps:
       all([process(name, "etcd").at_boot for name in ["server-1", "server-2", "server-3"]]) and
       all([m.healthy for m in voters])
     hold: 2s
-    final: true
     hints:
       - "Run `ssh server-2 reboot`, wait about 15 seconds, and continue with the next machine. Do not start etcd yourself."
 

@@ -15,7 +15,6 @@ steps:
       for node in controlplane-1 controlplane-2 controlplane-3 node03 node04; do
         kubectl get nodes -l node-role.kubernetes.io/control-plane | grep -q "^$node  *Ready" ||
           fail "$node is not a Ready control plane node"
-        ssh $node pgrep -x kubelet || fail "The kubelet on $node is not running"
         kubectl -s https://$node:6443 get namespace default -o name || fail "The API server on $node does not work"
       done
     points: 3

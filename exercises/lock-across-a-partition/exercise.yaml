@@ -16,6 +16,7 @@ steps:
   - id: held
     title: As the first worker, hold the lock `job` through m3, with a TTL of 5 seconds
     until: any([succeeded("put", k, m3) and ttl_of(k) == 5 for k in keys("job/")])
+    final: false
     hints:
       - >-
         `etcdctl lock NAME COMMAND` runs a command while it holds a lock, and sets `ETCD_LOCK_KEY` for it. `work.sh` is
@@ -27,6 +28,7 @@ steps:
   - id: lost
     title: Partition m3, and let the first worker's lease expire
     until: partitioned and not connected(m3, m1) and not connected(m3, m2) and leases.expired >= 1
+    holds_until: second
     points: 2
     hints:
       - Run `lab partition m3`, and wait for more than five seconds.
@@ -36,6 +38,7 @@ steps:
   - id: second
     title: As the second worker, write `result` while you hold the lock
     until: partitioned and committed("result") == "second" and any([create(k) < mod("result") for k in keys("job/")])
+    final: false
     points: 2
     hints:
       - "`ETCDCTL_ENDPOINTS=http://10.0.0.11:2379,http://10.0.0.12:2379 etcdctl lock --ttl=5 job -- sh work.sh second 3`"
@@ -45,7 +48,7 @@ steps:
 
   - id: fenced
     title: Heal the network, and have the first worker's write rejected, so that `result` stays `second`
-    while: not partitioned and not cut_links
+    while: not partitioned
     until: >
       leader and committed("result") == "second" and len(keys("job/")) == 0 and (any([r.value == "first" and r.compares
       and r.outcome != "pending" for r in asked("put", "result")]) or

@@ -46,7 +46,6 @@ steps:
   - id: recovered
     title: Get a leader that has every order
     until: leader and not missing("/orders/")
-    final: true
     points: 2
     hints:
       - "`journalctl -u etcd` shows why etcd exits. If it runs but has no leader, look at the addresses that it dials."

@@ -17,6 +17,7 @@ steps:
   - id: deployed
     title: Run two ready replicas of `{{app}}` while `{{machine}}` is off
     until: not machine("{{machine}}").on and object("deployments", "shop/{{app}}").ready == 2
+    final: false
     points: 2
     hints:
       - "`kubectl get nodes` still works. `kubectl config view` shows which server it connects to."
@@ -36,10 +37,6 @@ steps:
       for node in controlplane-1 controlplane-2 controlplane-3; do
         row=$(kubectl -s https://$node:6443 get node $node --no-headers) || fail "The API server on $node does not work"
         expect "Status of $node" Ready "$(echo "$row" | awk '{print $2}')"
-        running=$(ssh $node ps ax)
-        for name in kubelet kube-controller-manager kube-scheduler; do
-          echo "$running" | grep -q "[ /]$name " || fail "$name is not running on $node"
-        done
       done
     hold: 3s
     points: 1

@@ -15,6 +15,7 @@ steps:
   - id: found
     title: Write the name of the member whose peer port is blocked to `/closed`
     until: any([not m.peer_port for m in members]) and str(committed("/closed")).strip() in [m.name for m in members if not m.peer_port]
+    final: false
     points: 2
     hints:
       - The member still accepts connections on port 2379. Send it a request that needs a quorum.
@@ -30,10 +31,9 @@ steps:
   - id: open
     title: Open the port, and let the member named in `/closed` catch up
     until: >
-      all([m.peer_port and m.client_port for m in members]) and leader and all([m.applied == leader.applied for m in
-      members]) and all([m.healthy for m in members]) and len(voters) == 3 and str(committed("/closed")).strip() ==
-      [m.name for m in members if m != first.leader][0]
-    final: true
+      all([m.peer_port for m in members]) and leader and
+      all([m.healthy and m.applied == leader.applied for m in members]) and
+      str(committed("/closed")).strip() == [m.name for m in machines if m != first.leader][0]
     points: 2
     hints:
       - For example, `lab firewall m2 2380 accept` opens the port on m2.

@@ -14,6 +14,7 @@ steps:
   - id: written
     title: Set the key `city` to `{{city}}`
     until: str(committed("city")).strip() == "{{city}}"
+    final: false
     hints:
       - "`etcdctl put KEY VALUE` writes a key."
       - "`etcdctl put city {{city}}`"
@@ -22,7 +23,7 @@ steps:
 
   - id: read
     title: Read the key `city` back
-    until: any([r.done and not r.keys_only for r in asked("get", "city")])
+    until: succeeded("get", "city")
     hints:
       - "`etcdctl get city`"
     explain: >
@@ -36,7 +37,6 @@ steps:
       (all([any([p.done and p.at > d.at and p.value.strip() == "{{city}}" for p in asked("put", "city")])
       for d in asked("delete", "city") if d.done]) or
       unmet("you deleted the key. Write it with the value {{city}} again, and then change it"))
-    final: true
     hints:
       - Put the same key again. A key that is deleted and re-created starts at version 1.
     explain: >
@@ -45,7 +45,6 @@ steps:
   - id: gone
     title: Delete the key `temporary`
     until: committed("temporary") == None
-    final: true
     hints:
       - Writing an empty value does not delete a key. Use the delete command.
       - "`etcdctl del temporary`"

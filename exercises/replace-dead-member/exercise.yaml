@@ -26,7 +26,6 @@ steps:
   - id: added
     title: Add m4 as a member
     until: m4.voter or m4.learner
-    final: true
     hints:
       - >-
         `etcdctl member add m4 --peer-urls=http://10.0.0.14:2380` prints the startup settings for m4. If you get
@@ -38,9 +37,7 @@ steps:
     title: Get three healthy voting members with all the data
     until: >
       members == [m1, m2, m4] and not learners and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
-      missing("/orders/")
-    check: expect_peer_urls
+      all([m.healthy and m.rev >= first.revision for m in members]) and not missing("/orders/")
     hold: 2s
     points: 3
     hints:

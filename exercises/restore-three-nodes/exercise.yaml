@@ -85,7 +85,6 @@ steps:
         for name in kube-apiserver kube-controller-manager kube-scheduler; do
           [ -n "$(ssh $node crictl ps -q --name $name)" ] || fail "$name is not running on $node"
         done
-        ssh $node pgrep -x kubelet || fail "The kubelet is not running on $node"
         kubectl get node $node -o name
         expect "ConfigMaps that the API server on $node lists in billing" "ledger rates" \
           "$(kubectl -s https://$node:6443 -n billing get configmaps -o name | cut -d/ -f2 | grep -x -e ledger -e rates | xargs)"

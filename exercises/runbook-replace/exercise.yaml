@@ -29,8 +29,7 @@ steps:
     title: Three voting members are healthy and have all the data
     until: >
       not learners and len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.applied >= leader.applied - 3 for m in voters])
-    check: expect_peer_urls
+      all([m.healthy and m.applied >= leader.applied - 3 for m in voters])
     hold: 3s
     points: 3
     hints:

@@ -29,6 +29,7 @@ steps:
     until: >
       compacted >= revision and all([len(keys("/apps/" + a + "/reports/")) <= 5 for a in
       ["cart", "mail", "maps", "news"]])
+    holds_until: defragmented
     hints:
       - >-
         The revision depends on the seed. Read it from `etcdctl endpoint status -w fields` or from the response to any
@@ -54,7 +55,6 @@ steps:
   - id: works
     title: No alarm is active, and writes have succeeded for ten seconds
     until: not alarms and leader and acked_count > first.acked and all([called("Defragment", m) >= 1 for m in members])
-    final: true
     hold: 10s
     points: 3
     hints:

@@ -7,12 +7,13 @@ cluster: {members: 5}
 start: |
   etcdctl put kept yes
   sleep 6
+allow:
+  broken: {member: 1, removed: [m4, m5]}
 
 steps:
   - id: three
     title: Shrink the cluster to m1, m2 and m3
     until: voters == [m1, m2, m3] and len(members) == 3
-    final: true
     points: 3
     credit:
       - when: len(members) == 4 and leader

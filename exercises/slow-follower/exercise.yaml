@@ -11,6 +11,7 @@ steps:
     until: >
       leader and count([m.fsync_ms >= 200 for m in members]) == 1 and
       (leader.fsync_ms < 50 or unmet("the leader has a slow disk"))
+    holds_until: behind
     hints:
       - "`lab disk follower slow 400ms` makes the first follower slow."
     explain: >
@@ -21,6 +22,7 @@ steps:
     until: >
       not partitioned and leader and (any([leader.index - m.index >= 20 and m.fsync_ms >= 200 for m in members]) or
       unmet("the slow follower is less than 20 entries behind the leader"))
+    final: false
     points: 2
     hints:
       - "`lab load --clients 16 --writes 2000` makes 2,000 writes from 16 concurrent clients."
@@ -31,11 +33,8 @@ steps:
 
   - id: well
     title: Make the disk fast again, and get the follower caught up
-    until: >
-      leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members]) and all([m.healthy for m in
-      members]) and len(voters) == 3
+    until: leader and all([m.fsync_ms < 50 and m.healthy and m.applied == leader.applied for m in members])
     hold: 2s
-    final: true
     points: 2
     hints:
       - "`lab disk all ok`, then wait a few seconds."

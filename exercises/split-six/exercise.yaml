@@ -10,6 +10,7 @@ steps:
   - id: split
     title: Partition the members into two groups of three
     until: "[len(g) for g in groups()] == [3, 3]"
+    final: false
     hints:
       - Keep all six members running, and partition the network between them.
       - "`lab partition m1,m2,m3 m4,m5,m6`"
@@ -21,6 +22,7 @@ steps:
     until: >
       ([len(g) for g in groups()] == [3, 3] or
       unmet("the two groups of three are gone. Partition the network again, and leave it that way")) and not leaders
+    final: false
     hold: 4s
     hints:
       - Wait for the old leader to step down and for the other members to attempt an election.
@@ -43,7 +45,7 @@ steps:
   - id: recovered
     title: Heal the network, and write the key `after`
     while: not partitioned or unmet("the network is still partitioned. Run `lab heal`")
-    until: succeeded("put", "after") and not cut_links and committed("after") != None
+    until: succeeded("put", "after") and committed("after") != None
     final: true
     points: 2
     hints:

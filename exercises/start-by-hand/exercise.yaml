@@ -8,11 +8,14 @@ fault: |
   etcdctl put old yes
   lab stop m1
   lab wipe m1
+allow:
+  broken: {member: 1}
 
 steps:
   - id: three
     title: Run m1, m2 and m3 as healthy voting members of one cluster
-    until: voters == [m1, m2, m3] and leader and all([m.healthy and m.leader == leader for m in voters])
+    until: voters == [m1, m2, m3] and leader and all([m.healthy for m in voters])
+    final: false
     points: 4
     hints:
       - >-
@@ -29,7 +32,6 @@ steps:
     until: >
       (voters == [m1, m2, m3] or unmet("the key must be in a cluster whose voting members are m1, m2 and m3")) and
       committed("new") != None
-    final: true
     hints:
       - Run `etcdctl put new yes`. `ETCDCTL_ENDPOINTS` lists only m1, which is enough for this step.
 

@@ -40,7 +40,6 @@ steps:
   - id: undisturbed
     title: Do not stop or restart any member
     until: version("/pulse") >= 5 and all([m.up and m.starts == 0 for m in members])
-    final: true
     hints:
       - If you restarted a member, start over and replace the files instead.
 

@@ -19,6 +19,7 @@ steps:
       all([m.election_ms != 1000 or unmet(m.name + " still has the default election timeout") for m in members]) and
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
       leader and all([m.healthy and m.leader == leader for m in members])
+    final: false
     hints:
       - The timeout must be longer than the stall and its margin. A failover takes up to two timeouts, plus two round trips for the election.
       - Wait until `etcdctl endpoint health` succeeds, run `lab stop m1` and `lab start m1 --election-timeout=MILLISECONDS`, and repeat for m2 and m3.
@@ -52,6 +53,7 @@ steps:
       unmet("the old leader was running again before a failover ended. Test again")) and
       (leader.elected_at - fallen_at <= 10 or
       unmet("the failover took more than 10 seconds, as it can after a split vote. Start the member, and test again"))
+    final: false
     points: 2
     hints:
       - "`lab kill leader; lab until leader`"
@@ -61,12 +63,11 @@ steps:
     title: Get all three members healthy, with fast disks and a timeout that meets both requirements
     until: >
       len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.fsync_ms < 10 for m in members]) and
+      all([m.healthy and m.fsync_ms < 10 for m in members]) and
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
       (all([m.election_ms >= 3000 and m.rounded_election_ms <= 4880 and
       m.rounded_election_ms - o.heartbeat_ms > 2500 for m in members for o in members]) or
       unmet("the election timeout no longer meets both requirements"))
-    final: true
     hints:
       - "`lab disk all ok; lab start all`. A member keeps the flags of its last start."
 

@@ -14,6 +14,7 @@ steps:
     until: >
       partitioned and len(groups()) == 2 and asked("put", "ghost") and (any([m.index > m.commit and (m in leaders or m
       == previous) for m in groups()[-1]]) or unmet("the isolated member has no uncommitted entry in its log"))
+    final: false
     hold: 500ms
     points: 2
     hints:
@@ -39,8 +40,7 @@ steps:
     title: Heal the network, so that the old leader discards the entry
     until: >
       not partitioned and any([m.truncated > 0 for m in members]) and committed("ghost") == None and committed("real")
-      != None and all([m.healthy for m in members]) and not cut_links
-    final: true
+      != None and all([m.healthy for m in members])
     points: 2
     hints:
       - "`lab heal`, then wait a few seconds."

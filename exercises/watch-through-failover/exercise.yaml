@@ -4,6 +4,8 @@ lesson: watches
 minutes: 6
 level: 2
 cluster: {members: 3}
+allow:
+  broken: {member: 1}
 
 steps:
   - id: watching
@@ -18,6 +20,7 @@ steps:
   - id: failover
     title: Take the leader down, and let the others elect a new one
     until: fallen and not up(fallen) and leader
+    final: false
     hints:
       - "`lab kill leader`, `lab until leader`"
 
@@ -47,7 +50,6 @@ steps:
       (all([any([w.past and not w.survived and w.from_rev <= create(k) for w in watches_on(k)]) for k in
       keys("/jobs/")]) or unmet("no second watch has replayed every change under /jobs/")) and committed("/jobs/after")
       != None
-    final: true
     points: 2
     hints:
       - Use `--rev` to start a watch at an earlier revision.

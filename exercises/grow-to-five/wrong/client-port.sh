@@ -12,6 +12,6 @@ lab start m5 --initial-cluster=$ETCD_INITIAL_CLUSTER --initial-cluster-state=exi
 lab wait 4s
 etcdctl member promote $(etcdctl member list | awk -F', ' '$3 == "m5" {print $1}')
 lab wait 2s
-lab kill m1 m2
+lab kill m4 m5
 lab until leader
 etcdctl put five yes

@@ -1,4 +1,4 @@
-# stops at: cluster
+# stops at: connected
 # Violates: "Each member must run as etcd.service, and start at boot." (after the reboot, server-2's binary is removed in a cleanup)
 mkdir -p /etc/etcd; cd /etc/etcd
 openssl req -x509 -newkey rsa:2048 -nodes -keyout /root/ca.key -out ca.crt -subj /CN=etcd-ca -days 365

@@ -4,6 +4,3 @@ sleep 2
 lab partition m3
 sleep 10
 ETCDCTL_ENDPOINTS=http://10.0.0.11:2379,http://10.0.0.12:2379 etcdctl put result second
-lab heal
-sleep 60
-etcdctl get result

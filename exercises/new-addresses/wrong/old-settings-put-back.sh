@@ -1,4 +1,4 @@
-# stops at: moved
+# stops at: finished
 # Recovers, then puts the saved etcd.env back to drop its temporary settings. That has the old addresses, so no member can start again.
 for n in 1 2 3; do ssh server-$n "cp /etc/etcd/etcd.env /root/etcd.env.bak; ip addr add 10.0.0.1$n/24 dev eth0; systemctl restart etcd"; done
 sleep 5

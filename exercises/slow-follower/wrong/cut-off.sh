@@ -1,4 +1,4 @@
-# stops at: behind
+# stops at: slow
 # It is the network that keeps it behind.
 lab disk follower slow 400ms
 lab partition $(lab status | awk '/^disk of/ {print $3}' | tr -d :)
