@@ -22,10 +22,7 @@ steps:
 
   - id: promoted
     title: Promote m4, and leave all four voting members healthy
-    until: >
-      m4.promoted and m4.voter and len(voters) == 4 and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    check: expect_peer_urls
+    until: m4.promoted and m4.voter and len(voters) == 4 and all([m.healthy for m in voters])
     points: 2
     hints:
       - "`etcdctl member promote ID`, with the ID of m4 in `etcdctl member list`."

@@ -14,7 +14,6 @@ steps:
     title: Write the number of Pods in `{{ns}}` to `/answers/pods`
     until: str(committed("/answers/pods")).strip() == str(len(keys("/registry/pods/{{ns}}/")))
     hold: 2s
-    final: true
     hints:
       - Keys have the form `/registry/RESOURCE/NAMESPACE/NAME`.
       - "`etcdctl get /registry/pods/{{ns}}/ --prefix --keys-only | grep -c .` counts the lines that are not empty."
@@ -28,7 +27,6 @@ steps:
       str(committed("/answers/ip")).strip().startswith("10.") and (("\"clusterIP\":\"" +
       str(committed("/answers/ip")).strip() + "\"") in str(was("/registry/services/specs/shop/{{svc}}")) or
       unmet("the answer is not the cluster IP of that Service"))
-    final: true
     points: 2
     hints:
       - "Services are under `/registry/services/specs/`."
@@ -42,7 +40,6 @@ steps:
       committed("/answers/biggest") and ("\"replicas\":4" in str(was("/registry/deployments/shop/" +
       str(committed("/answers/biggest")).strip())) or unmet("the answer is not a Deployment with 4 replicas"))
     hold: 2s
-    final: true
     points: 2
     hints:
       - >-

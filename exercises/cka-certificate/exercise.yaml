@@ -43,9 +43,6 @@ steps:
         fail "/etc/kubernetes/admin.conf has no valid certificate"
       kubectl --kubeconfig /etc/kubernetes/{{part}}.conf auth whoami | grep -q system:kube-{{part}} ||
         fail "/etc/kubernetes/{{part}}.conf has no valid certificate for system:kube-{{part}}"
-      for name in kube-controller-manager kube-scheduler; do
-        [ -n "$(crictl ps -q --name $name)" ] || fail "$name is not running on controlplane"
-      done
       expect "Ready replicas of shop/{{app}}" {{replicas}} \
         "$(kubectl -n shop get deployment {{app}} -o json | jq '.status.readyReplicas // 0')"
     hold: 3s

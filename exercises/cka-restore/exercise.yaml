@@ -25,7 +25,6 @@ steps:
     title: etcd uses `{{folder}}`, restored from `{{file}}`
     lasting: controlplane/etcd
     until: m1.healthy and m1.data_dir == "{{folder}}" and restored(m1) and object("deployments", "shop/{{app}}").there
-    final: true
     points: 3
     explain: >
       `etcdutl snapshot restore` creates the directory, and the `hostPath` volume in the etcd manifest mounts it into
@@ -34,7 +33,6 @@ steps:
   - id: back
     title: The API server responds, and `shop/{{app}}` exists again
     until: m1.data_dir == "{{folder}}" and api and object("deployments", "shop/{{app}}").there
-    final: true
     hold: 3s
     points: 1
 
@@ -50,7 +48,6 @@ steps:
       expect "Ready replicas of {{app}} in kubectl get deployments -n shop" 4/4 \
         "$(kubectl --kubeconfig /root/.kube/config -n shop get deployments | awk '$1 == "{{app}}" {print $2}')"
       etcdutl snapshot status {{file}} || fail "{{file}} is no longer a valid snapshot"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 3s
     points: 3
     credit:

@@ -23,9 +23,10 @@ steps:
   - id: listed
     title: Read all current keys under `/jobs/`
     until: >
-      all([any([r.done and not r.keys_only and (r.asked_rev == 0 or r.asked_rev >= mod(k)) for r in asked("get", k)])
+      all([any([r.found and (r.asked_rev == 0 or r.asked_rev >= mod(k)) for r in asked("get", k)])
       for k in keys("/jobs/")]) or
       unmet("you have not read the current value of every key under /jobs/ since this step began")
+    final: false
     hints:
       - Run `etcdctl get /jobs/ --prefix`. Add `-w json` or `-w fields` to see the revision in the response header.
     explain: >
@@ -37,7 +38,6 @@ steps:
       committed("/jobs/9") != None and (any([w.from_rev > first.revision and w.from_rev <= mod("/jobs/9") and w.told >=
       create("/jobs/9") for w in watches_on("/jobs/1")]) or
       unmet("no watch on /jobs/ that starts after the revision of your read has reported /jobs/9"))
-    final: true
     points: 2
     hints:
       - Take the revision of your read, and add one.

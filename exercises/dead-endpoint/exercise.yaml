@@ -7,6 +7,8 @@ cluster: {members: 3}
 fault: |
   lab kill m1
   lab until leader
+allow:
+  broken: {member: m1}
 
 steps:
   - id: alone

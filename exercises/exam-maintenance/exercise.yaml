@@ -22,7 +22,6 @@ steps:
   - id: down
     title: "{{who}} was stopped gracefully, with less than half a second without a leader"
     until: fault("stop", {{who}}) and (not up({{who}}) or {{who}}.starts > 0) and leader and unavailable < 0.5
-    final: true
     points: 3
     credit:
       - when: not up({{who}}) and leader
@@ -43,10 +42,8 @@ steps:
     title: "{{who}} has caught up, and `{{key}}` was then set to `closed`"
     while: "{{who}}.starts > 0 and {{who}}.up"
     until: >
-      not called("MemberRemove") and str(committed("{{key}}")).strip() == "closed" and
-      any([r.done for r in asked("put", "{{key}}")]) and len(members) == 3 and
-      len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+      not called("MemberRemove") and len(members) == 3 and str(committed("{{key}}")).strip() == "closed" and
+      succeeded("put", "{{key}}") and leader and {{who}}.healthy and {{who}}.applied == leader.applied
     final: true
     hold: 2s
     points: 2

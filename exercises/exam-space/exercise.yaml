@@ -31,6 +31,7 @@ steps:
   - id: defragmented
     title: The database of each member is defragmented
     until: compacted >= first.revision - 10 and all([m.defragmented for m in [m1, m2, m3]])
+    final: false # another compaction resets m.defragmented
     points: 3
     credit:
       - when: any([m.defragmented for m in members])
@@ -42,7 +43,6 @@ steps:
   - id: served
     title: No alarm is active, and writes to `{{program}}` have succeeded for five seconds
     until: leader and not alarms and mod("{{program}}") > first.revision and compacted >= first.revision - 10
-    final: true
     hold: 5s
     points: 2
     credit:
@@ -53,8 +53,7 @@ steps:
 
   - id: written
     title: "`{{key}}` is set to `{{value}}`"
-    until: str(committed("{{key}}")).strip() == "{{value}}" and not alarms
-    final: true
+    until: str(committed("{{key}}")).strip() == "{{value}}"
     points: 1
 
 never:

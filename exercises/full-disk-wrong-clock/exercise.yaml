@@ -32,10 +32,8 @@ steps:
     title: Fix the cause of the failure of `etcd-3`, and get it healthy
     until: m3.healthy
     check: |
-      for machine in etcd-3 etcd-2 etcd-1 controlplane-2 node01; do
-        drift=$(( $(ssh $machine date +%s) - $(date +%s) ))
-        [ ${drift#-} -le 2 ] || fail "The clock of $machine differs from that of controlplane-1 by $drift seconds"
-      done
+      drift=$(( $(ssh etcd-3 date +%s) - $(date +%s) ))
+      [ ${drift#-} -le 2 ] || fail "The clock of etcd-3 differs from that of controlplane-1 by $drift seconds"
     hold: 3s
     hints:
       - The log reports expired certificates. Check the current time in that message.

@@ -20,7 +20,6 @@ steps:
   - id: named
     title: Write the name of the member that could not rejoin to `/incident`
     until: str(committed("/incident")).strip() in [m.name for m in [[m for m in members if m != first.leader][-1]]]
-    final: true
     points: 2
     hints:
       - "`export ETCDCTL_CACERT=certs/ca.crt ETCDCTL_CERT=certs/client.crt ETCDCTL_KEY=certs/client.key`, then `etcdctl endpoint health`."
@@ -49,10 +48,8 @@ steps:
   - id: proven
     title: Restart the other two members one at a time, and let each rejoin
     until: >
-      all([m.starts > 0 or m.name == str(committed("/incident")).strip() for m in members]) and len(members) == 3 and
-      len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+      all([m.starts > 0 or m.name == str(committed("/incident")).strip() for m in members]) and len(voters) == 3 and
+      all([m.healthy for m in voters])
     hold: 1s
     points: 2
     hints:

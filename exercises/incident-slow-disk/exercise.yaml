@@ -17,7 +17,6 @@ steps:
     until: >
       str(committed("/incident")).strip() in [m.name for m in machines if m.fsync_ms > 100 or (m == first.leader and
       all([o.fsync_ms <= 100 for o in machines]))]
-    final: true
     points: 2
     hints:
       - "Each member reports its fsync latency: `curl -s http://m1:2379/metrics | grep wal_fsync`."
@@ -46,6 +45,7 @@ steps:
     until: >
       (str(committed("/incident")).strip() not in [m.name for m in members] or
       unmet("the member named in /incident has not been removed")) and all([m.fsync_ms < 50 for m in voters])
+    final: false # its machine may rejoin with a new disk
     hints:
       - The disk is failing. Remove its member with `etcdctl member remove ID`.
 
@@ -53,9 +53,7 @@ steps:
     title: Get three healthy voting members with fast disks and all the data
     until: >
       len(members) == 3 and len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and
-      all([m.fsync_ms < 50 for m in members])
-    check: expect_peer_urls
+      all([m.healthy and m.fsync_ms < 50 and m.rev == leader.rev for m in members])
     points: 3
     hints:
       - >-

@@ -51,7 +51,6 @@ steps:
       echo "$map" | jq -r '(.data // {})[] | split("\n") | join(" ")' |
         grep -qx ' */registry/ops[.]example[.]com/backupplans/{{ns}}/nightly *' ||
         fail "No value in the ConfigMap {{ns}}/where equals the etcd key of the BackupPlan"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hints:
       - "`etcdctl get /registry --prefix --keys-only | grep nightly`, with etcd's certificates."
       - "`kubectl -n {{ns}} create configmap where --from-literal=key=KEY`"

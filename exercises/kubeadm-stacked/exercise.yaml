@@ -4,7 +4,7 @@ lesson: kubeadm-ha
 minutes: 12
 level: 3
 cluster: {topology: stacked}
-fault: |
+start: |
   for host in node01 node02 controlplane-3 controlplane-2 controlplane-1; do
     ssh $host 'rm -rf /etc/kubernetes/admin.conf /root/.kube; kubeadm reset -f'
   done
@@ -33,7 +33,6 @@ steps:
       for node in controlplane-1 controlplane-2 controlplane-3; do
         kubectl get nodes -l node-role.kubernetes.io/control-plane | grep -q "^$node  *Ready" ||
           fail "$node is not a Ready control plane node"
-        ssh $node pgrep -x kubelet || fail "The kubelet on $node is not running"
         kubectl -s https://$node:6443 get namespace default -o name || fail "The API server on $node does not work"
       done
     points: 3
@@ -46,7 +45,6 @@ steps:
     check: |
       kubectl get nodes -l '!node-role.kubernetes.io/control-plane' | grep -q '^node01  *Ready' ||
         fail "node01 is not a Ready worker node"
-      ssh node01 pgrep -x kubelet || fail "The kubelet on node01 is not running"
       peers=$(ssh node01 ss -tn | awk '$1 == "ESTAB" && $5 ~ /:6443$/ {print $5}' | sort -u | xargs)
       expect "The API addresses that node01 is connected to" 10.0.0.30:6443 "$peers"
     hints:

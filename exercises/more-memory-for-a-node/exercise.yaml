@@ -28,6 +28,7 @@ steps:
       object("nodes", "{{node}}").state == "Ready,SchedulingDisabled" and (not [p for p in pods("") if p.node ==
       "{{node}}" and not p.name.startswith("kube-system/kube-proxy")] or
       unmet("the node still runs Pods that do not belong to a DaemonSet"))
+    holds_until: "off"
     points: 2
     hints:
       - Run `kubectl drain {{node}}`. The error names the flags that you need.
@@ -42,6 +43,7 @@ steps:
     title: Power off `{{node}}`
     until: >
       machine("{{node}}").power_offs > 0 and "SchedulingDisabled" in object("nodes", "{{node}}").state
+    final: false
     points: 1
     hints:
       - "`ssh {{node}} poweroff`"
@@ -52,7 +54,6 @@ steps:
       machine("{{node}}").on and object("nodes", "{{node}}").state == "Ready" and ([p for p in pods("shop/{{app}}") if
       p.node == "{{node}}" and p.state == "Running"] or unmet("no Pod of the Deployment is running on the node")) and
       object("deployments", "shop/{{app}}").ready == 4
-    final: true
     points: 2
     hints:
       - Run `lab power {{node}} on`, then check the status in `kubectl get nodes`.

@@ -10,6 +10,7 @@ steps:
   - id: apart
     title: Cut off the leader with one follower, and let the other three elect a leader
     until: "[len(g) for g in groups()] == [3, 2] and leader and previous in groups()[-1]"
+    final: false
     hints:
       - The group of two is the leader and one follower. `lab status` shows the role of each member.
       - "If m1 is the leader: `lab partition m1,m2 m3,m4,m5`."
@@ -40,9 +41,7 @@ steps:
     title: Heal the network, so that the old leader is a follower and all five members have `new`
     until: >
       not partitioned and leader and len(leaders) == 1 and previous and previous.role == "follower" and committed("new")
-      != None and all([m.rev == leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 5
-      and not cut_links
-    final: true
+      != None and all([m.rev == leader.rev for m in members])
     hints:
       - "`lab heal`, then wait a few seconds."
 

@@ -11,6 +11,7 @@ steps:
     until: >
       cut_links == 2 and (any([all([cut(m, x) for m in members if m != x]) for x in members if x in leaders or x ==
       previous]) or unmet("the two cuts are not the links from the followers to the leader"))
+    final: false
     points: 2
     hints:
       - "`lab help cut` explains `--one-way`. The first name is the sender."
@@ -21,6 +22,7 @@ steps:
   - id: replaced
     title: Let another member become the leader
     until: leader and previous and cut(leader, previous)
+    final: false
     hints:
       - Wait. It takes a few seconds.
     explain: >
@@ -38,10 +40,7 @@ steps:
 
   - id: whole
     title: Heal the links, and let `heard` reach all three members
-    until: >
-      leader and not cut_links and committed("heard") != None and all([m.rev ==
-      leader.rev for m in members]) and all([m.healthy for m in members]) and len(voters) == 3
-    final: true
+    until: leader and not cut_links and committed("heard") != None and all([m.rev == leader.rev for m in members])
     hints:
       - "`lab heal`"
 

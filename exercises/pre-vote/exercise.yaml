@@ -12,6 +12,7 @@ steps:
       [len(g) for g in groups()] == [4, 1] and leader and all([m.term == leader.term for m in members]) and
       all([m.leader == leader for m in groups()[0]])
     hold: 9900ms
+    final: false
     hints:
       - If m5 is a follower, isolate it with `lab partition m5`.
       - "`lab wait 11s`"
@@ -21,10 +22,8 @@ steps:
 
   - id: back
     title: Let the follower rejoin without an election
-    until: >
-      not partitioned and leader and all([m.healthy for m in members]) and len(voters) == 5 and not cut_links
+    until: not partitioned and leader and all([m.healthy for m in members])
     hold: 3s
-    final: true
     points: 2
     hints:
       - "`lab heal`, and `lab wait 4s`."

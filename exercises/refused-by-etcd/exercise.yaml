@@ -29,8 +29,6 @@ steps:
       for other in /etc/kubernetes/pki/etcd/{ca,server,peer,healthcheck-client}.crt; do
         ! cmp -s $cert $other || fail "$cert is a copy of $other. The API server needs its own certificate"
       done
-      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 10s
     points: 3
     hints:
@@ -49,7 +47,6 @@ steps:
     until: >
       object("deployments", "shop/{{app}}").wanted == {{pods}} and object("deployments", "shop/{{app}}").ready ==
       {{pods}}
-    final: true
     points: 1
     hints:
       - >-

@@ -18,6 +18,7 @@ steps:
   - id: out
     title: Remove the corrupt member from the cluster
     until: not m3.voter and not m3.learner and m1.voter and m2.voter
+    final: false
     points: 2
     hints:
       - The other two members have all the data, so follow [Replace a member](/reference/replace-member/).
@@ -29,10 +30,8 @@ steps:
   - id: back
     title: Make m3 a healthy voting member again, with all four orders
     until: >
-      members == [m1, m2, m3] and not learners and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
-      missing("/orders/")
-    check: expect_peer_urls
+      members == [m1, m2, m3] and not learners and leader and m3.healthy and m3.rev == leader.rev and
+      not missing("/orders/")
     points: 3
     hints:
       - >-

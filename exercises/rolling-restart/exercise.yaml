@@ -11,20 +11,19 @@ start: |
 steps:
   - id: one
     title: Restart one follower, and let it catch up
-    until: count([m.starts > 0 and m.up for m in members]) >= 1 and leader and all([m.up and m.applied == leader.applied for m in members])
+    until: leader and count([m.starts > 0 and m.up and m.applied == leader.applied for m in members]) >= 1
     hints:
       - Run `lab stop follower` and `lab start all`, and wait for the member to catch up.
 
   - id: two
     title: Restart the other follower, and let it catch up
-    until: count([m.starts > 0 and m.up for m in members]) >= 2 and leader and all([m.up and m.applied == leader.applied for m in members])
+    until: leader and count([m.starts > 0 and m.up and m.applied == leader.applied for m in members]) >= 2
     hints:
       - Repeat the procedure for the other follower.
 
   - id: three
     title: Restart the leader last, with less than half a second without a leader
     until: all([m.starts > 0 for m in members]) and leader and unavailable < 0.5
-    final: true
     points: 3
     hints:
       - "`lab stop` lets the leader transfer leadership before it exits. `lab kill` does not."
@@ -35,10 +34,8 @@ steps:
   - id: written
     title: Write `upgraded`, and let it replicate to all members
     until: >
-      succeeded("put", "upgraded") and committed("upgraded") != None and len(members) == 3 and len(voters) == 3 and
-      leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+      succeeded("put", "upgraded") and committed("upgraded") != None and leader and
+      all([m.up and m.rev == leader.rev for m in members])
     hints:
       - "`etcdctl put upgraded yes`"
 

@@ -27,7 +27,6 @@ steps:
     until: >
       len(voters) == 3 and leader and all([m.up and m.starts > 0 and m.applied >= leader.applied - 3 for m in members])
       and unavailable < 0.5
-    final: true
     hold: 2s
     points: 3
     hints:

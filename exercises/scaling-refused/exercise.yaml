@@ -26,7 +26,7 @@ steps:
     check: |
       size=$(etcdctl endpoint status -w json | jq '.[0].Status.dbSize')
       [ "$size" -lt 1080000 ] || fail "Database size: expected less than 90% of the 1200000-byte quota, found $size bytes"
-    final: false
+    holds_until: disarmed
     points: 2
     hints:
       - >-
@@ -42,7 +42,6 @@ steps:
   - id: disarmed
     title: Clear the alarm
     until: not alarms
-    final: true
     points: 1
     hints:
       - "`etcdctl alarm list`, `etcdctl alarm disarm`"
@@ -57,7 +56,6 @@ steps:
       {{pods}}
     check: |
       expect "The storage quota in bytes" 1200000 "$(etcdctl endpoint status -w json | jq '.[0].Status.dbSizeQuota')"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     points: 2
     hints:
       - >-

@@ -11,6 +11,7 @@ steps:
   - id: down
     title: Take the only member down
     until: not up(m1)
+    final: false
     hints:
       - Run `lab kill m1`.
     explain: >
@@ -28,6 +29,7 @@ steps:
   - id: back
     title: Bring the member back with its data, and write `/registry/pods/web-2`
     until: up(m1) and leader and succeeded("put", "/registry/pods/web-2") and committed("/registry/pods/web-1") == "running"
+    final: false
     points: 2
     hints:
       - Run `lab start m1`, and write `/registry/pods/web-2` again.
@@ -39,8 +41,9 @@ steps:
     while: m1.state != "down"
     until: >
       (wiped(m1) or revision < first.revision or unmet("the disk of m1 has not been wiped")) and
-      committed("/registry/pods/web-1") == None and committed("/registry/pods/web-2") == None and (succeeded("get",
-      "/registry/pods/web-1") or succeeded("get", "/registry/pods/web-2"))
+      committed("/registry/pods/web-1") == None and committed("/registry/pods/web-2") == None and
+      (any([r.done for r in asked("get", "/registry/pods/web-1") + asked("get", "/registry/pods/web-2")]) or
+      unmet("you have not read the Pods' keys since m1 started"))
     points: 2
     hints:
       - Stop the member before you wipe its disk.

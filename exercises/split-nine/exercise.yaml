@@ -11,6 +11,7 @@ steps:
     title: Partition the members into three groups of three, and leave them without a leader
     until: "[len(g) for g in groups()] == [3, 3, 3] and not leaders"
     hold: 3s
+    final: false
     hints:
       - "`lab partition m1,m2,m3 m4,m5,m6 m7,m8,m9`"
       - The old leader takes a second or two to step down.
@@ -38,10 +39,7 @@ steps:
 
   - id: whole
     title: Heal the network, and let `two-thirds` reach all nine members
-    until: >
-      not partitioned and leader and committed("two-thirds") != None and all([m.rev == leader.rev for m in members]) and
-      len(voters) == 9 and not cut_links
-    final: true
+    until: not partitioned and leader and committed("two-thirds") != None and all([m.rev == leader.rev for m in members])
     hints:
       - "`lab heal`, then wait a few seconds."
 

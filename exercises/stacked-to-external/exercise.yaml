@@ -67,7 +67,6 @@ steps:
           fail "The ClusterConfiguration's settings do not work for $url"
       done | cut -d, -f2 | sort -u)
       expect "Members in the ClusterConfiguration" 3 "$(echo "$ids" | grep -c .)"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hints:
       - "`kubeadm init phase upload-config kubeadm --config FILE`"
 

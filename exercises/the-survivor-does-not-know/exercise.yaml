@@ -21,7 +21,7 @@ steps:
   - id: asked
     title: Get the surviving member to respond to a read of the `{{app}}` key
     while: quorum_lost
-    until: succeeded("get", "/registry/deployments/shop/{{app}}")
+    until: any([r.done for r in asked("get", "/registry/deployments/shop/{{app}}")])
     points: 1
     hints:
       - >-
@@ -35,9 +35,6 @@ steps:
   - id: back
     title: Restore quorum, and get the API responding with two ready replicas of `{{app}}`
     until: api and len(voters) == 3 and object("deployments", "shop/{{app}}").ready == 2
-    check: |
-      kubectl --kubeconfig /root/.kube/config -n shop get deployment {{app}} -o name ||
-        fail "kubectl on controlplane-1 cannot read shop/{{app}}"
     hold: 5s
     points: 3
     hints:
@@ -50,7 +47,6 @@ steps:
   - id: spare
     title: Get all three members healthy
     until: all([m.healthy for m in members]) and len(voters) == 3
-    final: true
     hold: 3s
     points: 1
 

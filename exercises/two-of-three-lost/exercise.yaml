@@ -11,6 +11,8 @@ fault: |
   lab kill leader
   lab until leader
   lab kill leader
+allow:
+  broken: {member: 1}
 
 steps:
   - id: refused
@@ -26,7 +28,7 @@ steps:
   - id: read
     title: Make a serializable read of `name` on the remaining member
     while: quorum_lost
-    until: any([r.done and not r.keys_only for r in asked("get", "name")])
+    until: succeeded("get", "name")
     hints:
       - >-
         Run `etcdctl get name --consistency=s`. The client finds the running member in its endpoint list, or you can
@@ -37,10 +39,7 @@ steps:
 
   - id: back
     title: Restore quorum, and write `alone`
-    until: >
-      count([m.up for m in members]) >= 2 and leader and succeeded("put", "alone") and len(voters) == 3 and
-      committed("alone") != None
-    final: true
+    until: leader and succeeded("put", "alone") and committed("alone") != None
     points: 2
     hints:
       - The other two members are only stopped. Their data is intact.

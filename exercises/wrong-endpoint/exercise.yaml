@@ -18,8 +18,6 @@ steps:
     until: api
     check: |
       apiserver_members controlplane
-      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 10s
     points: 3
     hints:

@@ -1,4 +1,4 @@
-# stops at: off
+# stops at: drained
 kubectl drain {{node}} --ignore-daemonsets --force
 sleep 20
 kubectl uncordon {{node}}

@@ -1,0 +1,3 @@
+# stops at: off
+kubectl drain {{node}} --ignore-daemonsets --force
+sleep 20
