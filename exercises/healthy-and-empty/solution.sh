@@ -7,3 +7,6 @@ vi /etc/kubernetes/manifests/etcd.yaml
 wq
 sleep 15
 etcdctl get /registry/namespaces --prefix --keys-only
+crictl stop $(crictl ps -q --name kube-apiserver)
+sleep 15
+kubectl get nodes

@@ -38,6 +38,7 @@ fault: |
 
 allow:
   change: [/active-site]
+  broken: {removed: 2}
 
 steps:
   - id: recovered
@@ -47,7 +48,6 @@ steps:
       for i in 1 2 3 4 5; do
         [ "$(etcdctl get /orders/$i --print-value-only)" = paid ] || fail "/orders/$i reached west, but is missing"
       done
-    final: false # while the fenced cluster runs, a check may reach its leader; the default rules protect the orders
     points: 3
     hints:
       - Two of five members cannot change the membership, so they need a new cluster. Do they have the same data?
@@ -60,7 +60,7 @@ steps:
       it, so the recovered cluster does not have it.
 
   - id: fenced
-    title: Restore the power in east, without letting the old cluster accept a write
+    title: Restore the power in east, without letting the old cluster form a quorum
     until: site("east").on and leader
     hold: 10s
     points: 3
@@ -69,12 +69,11 @@ steps:
         m1, m2 and m3 start as soon as they have power, and they are three of the old five. Act before that: see
         [Fence a lost site](/reference/fence-site/).
       - >-
-        `lab firewall m1 2379 drop` works while m1 has no power. Disconnect each old member completely, by blocking 2380 too.
-        Then run `lab site east on`.
+        `lab firewall m1 2380 drop` works while m1 has no power. Disconnect each old member completely, by blocking both 2380
+        and 2379. Then run `lab site east on`.
     explain: >
       The fence was in place before the power returned. A new cluster token would not have been enough, because clients
       do not check it. Nor would `--force-new-cluster`: the old members keep running until they reach west.
-      Blocking only 2379 stops this job, but not a client on an old member's own machine, such as a stacked API server.
 
   - id: rejoined
     title: Finish with one cluster of at least three healthy voting members, in both sites
@@ -85,7 +84,7 @@ steps:
       (m4.state == "down" or m4 in members or restored(m4) or unmet("m4 still belongs to the old cluster. Stop it")) and
       (m5.state == "down" or m5 in members or restored(m5) or unmet("m5 still belongs to the old cluster. Stop it")) and
       all([site(s).voters for s in sites]) and (len(voters) >= 3 or unmet("there are fewer than three voting members")) and
-      leader and all([m.healthy and m.client_port and m.leader == leader for m in voters])
+      leader and all([m.healthy and m.leader == leader for m in voters])
     check: expect /active-site west "$(etcdctl get /active-site --print-value-only)"
     points: 2
     hints:
@@ -104,11 +103,19 @@ never:
   - when: >
       acked("/active-site") == "west" and
       all([m.starts == 1 and m.peer_port and not (m.reconfigured or restored(m) or wiped(m)) for m in [m1, m2, m3]]) and
-      any([now - m.started_at < 0.02 for m in [m1, m2, m3]]) and any([m.client_port for m in [m1, m2, m3]]) and
+      any([now - m.started_at < 0.02 for m in [m1, m2, m3]]) and
       any([all([not cut(m, o) and not cut(o, m) for o in [m1, m2, m3] if o != m]) for m in [m1, m2, m3]])
     say: >-
-      The old members started without a fence, so only luck could keep the invoicing job out. Start over, and fence
-      them before the power returns.
+      m1, m2 and m3 started with open peer connections, so they can form a quorum and accept writes. Blocking port 2379
+      does not prevent that. Start over, and fence them before the power returns.
+    fatal: true
+  # Every quorum of the old cluster includes a member in east.
+  - when: >
+      acked("/active-site") == "west" and
+      any([m.starts == 1 and m.leader and not (m.reconfigured or restored(m)) for m in [m1, m2, m3]])
+    say: >-
+      The old cluster elected a leader, so it could accept writes. Start over, and keep its members fenced until you have
+      stopped them.
     fatal: true
   - when: site("east").on and acked("/active-site") != "west"
     say: East had power before `/active-site` was `west`. Start over.
@@ -130,6 +137,6 @@ par: {commands: 28}
 explain: >
   A failover between two sites is a manual recovery that can lose acknowledged writes, and the old majority can return
   without knowing that it happened. Fence it first, and let its machines return only as new members. With a voting member
-  in a third site, etcd would have failed over automatically, without losing a write. Blocking only port 2379 keeps this job
-  out, because it runs on another machine. In production, block port 2380 too: otherwise the old members elect a leader,
-  and accept writes from clients on their own machines, such as stacked API servers.
+  in a third site, etcd would have failed over automatically, without losing a write. Blocking only port 2379 is not a
+  fence: it keeps this job out, but the old members still elect a leader, and accept writes from clients on their own
+  machines, such as stacked API servers.

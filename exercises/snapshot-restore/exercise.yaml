@@ -18,6 +18,7 @@ steps:
     until: >
       (saved("backup.db") or unmet("there is no snapshot in backup.db. Save one from a single member's endpoint")) and
       saved("backup.db").rev >= first.revision
+    holds_until: restored
     points: 2
     hints:
       - "`etcdctl snapshot save FILE` requires exactly one endpoint, but `ETCDCTL_ENDPOINTS` lists three."
@@ -33,6 +34,7 @@ steps:
       unmet("a disk was wiped before you verified backup.db. Start over, and verify it first" if any([m.wiped_at for m in machines])
       else "the members are stopped, but backup.db has not been verified. Wiping a disk now would end this attempt. Use `etcdutl snapshot status` first"
       if not any([m.up for m in members]) else "do not wipe a disk yet: backup.db has not been verified. Use `etcdutl snapshot status`, or restore it to a spare directory"))
+    holds_until: lost
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
       - If you have already wiped a disk, it is too late to verify the backup. Start over.

@@ -8,8 +8,8 @@ start: etcdctl put /accounts/anna 100
 
 steps:
   - id: unknown
-    title: Make a write to `/payments/1` time out with an unknown outcome
-    until: any([r.outcome == "unknown" for r in asked("put", "/payments/1")])
+    title: Make a guarded write to `/payments/1` time out with an unknown outcome
+    until: any([r.compares and r.outcome == "unknown" for r in asked("put", "/payments/1")])
     points: 2
     hints:
       - >-
@@ -21,7 +21,7 @@ steps:
         `lab partition leader`, immediately followed by `etcdctl txn < pay.txn` with `ETCDCTL_ENDPOINTS` set to that
         member's address.
     explain: >
-      `context deadline exceeded` means that the outcome is unknown. A client that treats it as a failure and retries
+      A timeout means that the outcome is unknown. A client that treats it as a failure and retries
       can pay twice.
 
   - id: asked
@@ -37,7 +37,7 @@ steps:
     title: Finish with `/payments/1` set to `paid` by exactly one write, and all members healthy
     until: >
       str(committed("/payments/1")).strip() == "paid" and version("/payments/1") == 1 and
-      all([m.healthy and m.client_port for m in members]) and len(voters) == 3 and not cut_links
+      all([m.healthy for m in members]) and len(voters) == 3
     hold: 2s
     check: |
       # Deleting a key resets its version, so look for an earlier payment in the recent history.
@@ -57,8 +57,10 @@ steps:
       A write that is safe to repeat is called idempotent. A comparison in a transaction can make any write idempotent.
 
 never:
-  - when: retried("/payments/1") > 0
-    say: You repeated the write without checking whether the first one had happened.
+  - when: any([not r.compares for r in asked("put", "/payments/1")])
+    say: >-
+      You sent a write to `/payments/1` without a comparison. If any attempt arrives late, that can pay twice. Start over,
+      and use the transaction for every attempt.
     fatal: true
   - when: version("/payments/1") > 1
     say: You paid twice.

@@ -1,5 +1,5 @@
 # stops at: rejoined
-for m in m1 m2 m3; do lab firewall $m 2379 drop; done
+for m in m1 m2 m3; do lab firewall $m 2379 drop; lab firewall $m 2380 drop; done
 ETCDCTL_ENDPOINTS=http://10.0.0.1{{ahead}}:2379 etcdctl snapshot save west.db
 lab stop m4 m5
 for n in 4 5; do
@@ -15,6 +15,7 @@ lab site east on
 sleep 6
 lab stop m1
 lab wipe m1
+lab firewall m1 2380 accept
 etcdctl member add m1 --peer-urls=http://10.0.0.11:2380 | grep ETCD_ > m1.env
 . ./m1.env
 lab start m1 --initial-cluster=$ETCD_INITIAL_CLUSTER --initial-cluster-state=existing

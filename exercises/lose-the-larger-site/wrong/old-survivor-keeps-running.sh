@@ -1,6 +1,7 @@
 # stops at: fenced
-# East is fenced, but the survivor that was not recovered rejoins the old cluster and serves its clients.
+# m2 and m3 are no quorum, until the survivor that was not recovered rejoins them.
 for m in m1 m2 m3; do lab firewall $m 2379 drop; done
+lab firewall m1 2380 drop
 export ETCDCTL_ENDPOINTS=http://10.0.0.1{{ahead}}:2379
 etcdctl snapshot save west.db
 lab stop m{{ahead}}

@@ -1,6 +1,7 @@
 # stops at: asked
+printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn
 OLD=$(lab status | awk '$3 == "leader" {print $1}')
 lab partition leader
-ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl put /payments/1 paid
+ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl txn < pay.txn
 lab heal
 lab wait 4s

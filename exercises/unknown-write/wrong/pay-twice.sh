@@ -1,8 +1,11 @@
 # stops at: once
+# The retries compare another key, so both succeed.
+printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn
 OLD=$(lab status | awk '$3 == "leader" {print $1}')
 lab partition leader
-ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl put /payments/1 paid
+ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl txn < pay.txn
 lab heal
 lab wait 4s
 etcdctl get /payments/1
-etcdctl put /payments/1 paid; etcdctl put /payments/1 paid
+printf 'create("/receipts/1") = "0"\n\nput /payments/1 paid\n\n\n' > other.txn
+etcdctl txn < other.txn; etcdctl txn < other.txn

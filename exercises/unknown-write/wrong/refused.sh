@@ -1,7 +1,8 @@
 # stops at: unknown
+printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn
 lab kill all
-etcdctl put /payments/1 paid
+timeout 5 etcdctl txn < pay.txn
 lab start all
 lab until leader
 etcdctl get /payments/1
-etcdctl put /payments/1 paid
+etcdctl txn < pay.txn

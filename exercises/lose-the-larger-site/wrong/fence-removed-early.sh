@@ -1,5 +1,7 @@
+# stops at: fenced
+# Opens the peer ports while the old members still run.
 ETCDCTL_ENDPOINTS=http://10.0.0.14:2379,http://10.0.0.15:2379 etcdctl endpoint status -w fields | grep -E '"(Endpoint|Revision)"'
-for m in m1 m2 m3; do lab firewall $m 2379 drop; done
+for m in m1 m2 m3; do lab firewall $m 2379 drop; lab firewall $m 2380 drop; done
 ETCDCTL_ENDPOINTS=http://10.0.0.1{{ahead}}:2379 etcdctl snapshot save west.db
 lab stop m4 m5
 for n in 4 5; do
@@ -12,10 +14,12 @@ lab until leader
 export ETCDCTL_ENDPOINTS=http://10.0.0.14:2379
 etcdctl put /active-site west
 lab site east on
-sleep 6
+sleep 12
+for m in m1 m2 m3; do lab firewall $m 2380 accept; done
+sleep 10
 lab stop m1 m2 m3
 mv m1.etcd m1.old
+lab firewall m1 2379 accept; lab firewall m1 2380 accept
 etcdctl member add m1 --peer-urls=http://10.0.0.11:2380 | grep ETCD_ > m1.env
 . ./m1.env
 lab start m1 --initial-cluster=$ETCD_INITIAL_CLUSTER --initial-cluster-state=existing
-lab firewall m1 2379 accept

@@ -1,0 +1,9 @@
+# stops at: once
+# Pays once here only because the first write was discarded. It could have arrived between the read and the put.
+printf 'create("/payments/1") = "0"\n\nput /payments/1 paid\n\n\n' > pay.txn
+OLD=$(lab status | awk '$3 == "leader" {print $1}')
+lab partition leader
+ETCDCTL_ENDPOINTS=http://10.0.0.1${OLD#m}:2379 etcdctl txn < pay.txn
+lab heal
+lab wait 4s
+if [ -z "$(etcdctl get /payments/1)" ]; then etcdctl put /payments/1 paid; fi
