@@ -46,7 +46,7 @@ steps:
 
   - id: defragmented
     title: Schedule `etcd-defrag` for Sundays at 03:00, and test it
-    until: m1.defragmented > 0
+    until: called("Defragment") > 0
     check: |
       cronjob=$(kubectl -n kube-system get cronjob etcd-defrag -o json)
       runs=$(next_runs "$(echo "$cronjob" | jq -r .spec.schedule)")

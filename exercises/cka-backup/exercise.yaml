@@ -35,7 +35,6 @@ steps:
     until: >
       saved("{{dir}}/{{file}}") and saved("{{dir}}/{{file}}").rev >= first.revision and (any([s.verified or s.restored
       for s in snapshots if s.at == saved("{{dir}}/{{file}}").at]) or unmet("the snapshot has not been verified"))
-    final: true
     points: 2
     credit:
       - when: any([(s.verified or s.restored) and s.rev >= first.revision for s in snapshots])

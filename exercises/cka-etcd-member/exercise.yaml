@@ -20,6 +20,7 @@ steps:
   - id: removed
     title: The failed etcd member of `controlplane-{{n}}` is removed
     until: not m{{n}}.voter and leader
+    final: false # the node joins again
     points: 2
     explain: >
       A failed member counts toward the cluster size until you remove it. `kubeadm join` does not replace it: depending on the patch

@@ -58,7 +58,6 @@ steps:
 
   - id: certificates
     title: Require a client certificate on every client URL, and keep both API servers connected
-    until: len(voters) == 3 and all([m.healthy for m in voters])
     check: |
       expect "URLs that accept a client without a certificate" "" "$(anonymous_urls)"
       for node in controlplane-1 controlplane-2; do

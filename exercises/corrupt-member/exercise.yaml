@@ -22,7 +22,7 @@ steps:
   - id: repaired
     title: Get three voting members with identical, correct data
     until: >
-      len(voters) == 3 and all([m.healthy and m.client_port and m.applied == leader.applied for m in voters]) and
+      len(voters) == 3 and all([m.healthy for m in voters]) and
       (all([version(k) == 1 for k in keys("/accounts/")]) or wiped({{member}}) or restored({{member}}) or
       called("MemberRemove") and {{member}}.reconfigured or {{member}}.installed or
       unmet("a key was overwritten, but the corrupt member's data was not replaced"))
@@ -42,7 +42,6 @@ steps:
   - id: writable
     title: Leave no alarm active, and write `repaired`
     until: len(alarms) == 0 and acked("repaired") != None
-    check: expect_peer_urls
     hints:
       - A repair does not clear the alarm. Run `etcdctl alarm disarm`.
 

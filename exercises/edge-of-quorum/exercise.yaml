@@ -36,7 +36,6 @@ steps:
       leader and all([m.healthy for m in members]) and len(voters) == 5 and all([m.applied == leader.applied for m in
       members]) and committed("exchanged") != None
     hold: 2s
-    final: true
     hints:
       - "`lab start all`, then wait a few seconds."
 

@@ -29,7 +29,6 @@ steps:
     until: >
       str(committed("{{folder}}/cut")).strip() in [m.name for m in [{{cut}}]] and (count([r.done for r in asked("put",
       "{{folder}}/cut")]) <= 2 or unmet("the answer was written more than twice"))
-    final: true
     points: 3
     credit:
       - when: str(committed("{{folder}}/cut")).strip() in [m.name for m in [{{cut}}]]
@@ -43,7 +42,6 @@ steps:
     until: >
       str(committed("{{folder}}/slow")).strip() in [m.name for m in [{{slow}}]] and (count([r.done for r in asked("put",
       "{{folder}}/slow")]) <= 2 or unmet("the answer was written more than twice"))
-    final: true
     points: 3
     credit:
       - when: str(committed("{{folder}}/slow")).strip() in [m.name for m in [{{slow}}]]
@@ -55,16 +53,14 @@ steps:
   - id: well
     title: All five members are connected and healthy, and have fast disks
     until: >
-      not partitioned and not cut_links and leader and len(voters) == 5 and
-      all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
-      all([m.client_port for m in members])
-    final: true
+      not partitioned and leader and len(voters) == 5 and
+      all([m.healthy and m.fsync_ms < 40 and m.rev == leader.rev for m in members])
     hold: 2s
     points: 3
     credit:
       - when: not partitioned
         points: 1
-      - when: all([m.fsync_ms < 100 for m in members])
+      - when: all([m.fsync_ms < 40 for m in members])
         points: 1
     explain: >
       The causes were a firewall rule and a slow disk. Restarting the members would not have fixed either.

@@ -26,7 +26,6 @@ steps:
       leader and saved("{{file}}") and len(keys("/registry/")) == saved("{{file}}").keys and (all([mod(k) <=
       saved("{{file}}").rev for k in keys("/registry/")]) or
       unmet("some keys were written after the snapshot instead of being restored"))
-    final: true
     points: 4
     credit:
       - when: leader and keys("/registry/{{what}}/")
@@ -39,7 +38,7 @@ steps:
     title: Three voting members have the same data, and the old data directories still exist
     until: >
       len(voters) == 3 and leader and keys("/registry/{{what}}/") and
-      all([m.healthy and m.client_port and m.hash == leader.hash and m.rev == leader.rev for m in voters])
+      all([m.healthy and m.hash == leader.hash and m.rev == leader.rev for m in voters])
     check: |
       for m in m1 m2 m3; do
         expect "Number of members in the member list of $m" 3 "$(etcdctl --endpoints $m:2379 member list | wc -l)"
@@ -59,7 +58,6 @@ steps:
   - id: written
     title: "`{{key}}` is set to `yes` in the restored cluster"
     until: str(committed("{{key}}")).strip() == "yes" and keys("/registry/{{what}}/")
-    final: true
     points: 2
 
 never:

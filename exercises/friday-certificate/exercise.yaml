@@ -37,9 +37,6 @@ steps:
   - id: api
     title: Get the API server working again
     until: api
-    check: |
-      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 5s
     points: 2
     hints:

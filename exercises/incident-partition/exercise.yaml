@@ -28,6 +28,7 @@ steps:
   - id: minority
     title: Write the name of a member on the minority side to `/incident/minority`
     until: partitioned and str(committed("/incident/minority")).strip() in [m.name for m in groups()[-1]] and len(groups()[-1]) == 2
+    final: false # the partition ends, and the last step checks the answer again
     points: 2
     hints:
       - Write the member's name, such as `m4`, through a member on the majority side.
@@ -36,7 +37,7 @@ steps:
     title: Repair the network, and get all five members caught up
     until: >
       not partitioned and not cut_links and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
+      all([m.healthy and m.applied == leader.applied for m in members])
     check: |
       answer=$(etcdctl get /incident/minority --print-value-only | tr -d ' \t\n')
       [ ! -f /tmp/.minority-sums ] || grep -qxF "$(echo "$answer" | sha256sum)" /tmp/.minority-sums ||

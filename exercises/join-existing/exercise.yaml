@@ -8,11 +8,14 @@ start: |
   for i in 1 2 3; do etcdctl put /orders/$i $i; done
   sleep 6
   etcdctl member add m4 --peer-urls=http://10.0.0.14:2380
+allow:
+  broken: {member: 1}
 
 steps:
   - id: joined
     title: Join m4 to the cluster, and let it receive all the data
     until: m4.voter and up(m4) and leader and m4.applied == leader.applied and len(voters) == 4
+    final: false # the next step may take m4 down
     points: 3
     hints:
       - "`etcdctl member list` shows an `unstarted` member without a name. It has been added, but has never run."

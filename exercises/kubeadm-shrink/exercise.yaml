@@ -6,12 +6,12 @@ level: 3
 cluster: {topology: stacked}
 allow:
   delete: [nodes/controlplane-2, nodes/controlplane-3]
+  broken: {machine: [controlplane-2, controlplane-3]}
 
 steps:
   - id: removed
     title: Leave only the etcd member on `controlplane-1`
     until: len(members) == 1 and leader == m1
-    final: true
     points: 3
     hints:
       - "`kubeadm reset` removes the node's etcd member, as long as the cluster has a quorum."

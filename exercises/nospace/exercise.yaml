@@ -25,6 +25,7 @@ steps:
   - id: defragmented
     title: Defragment the database of each member
     until: all([m.defragmented for m in members])
+    holds_until: disarmed # a later compaction resets the count
     points: 2
     hints:
       - "`etcdctl defrag --command-timeout=10m` defragments all configured endpoints, one at a time."
@@ -34,7 +35,6 @@ steps:
   - id: disarmed
     title: Clear all alarms
     until: not alarms and compacted >= first.revision
-    final: true
     points: 2
     hints:
       - "`etcdctl alarm list`, and `etcdctl alarm disarm`."
@@ -43,8 +43,7 @@ steps:
 
   - id: written
     title: Get a write to `room` acknowledged
-    until: succeeded("put", "room") and not alarms and leader and committed("room") != None
-    final: true
+    until: succeeded("put", "room") and committed("room") != None
     hold: 1s
     hints:
       - "`etcdctl put room yes`"

@@ -24,12 +24,12 @@ fault: |
   sleep 25
 allow:
   change: ["configmaps/kube-system/kubeadm-config#data.ClusterConfiguration"]
+  broken: {removed: "etcd-{{n}}"}
 
 steps:
   - id: one
     title: Get an API server responding
     until: api
-    final: true
     hold: 5s
     points: 1
     hints:
@@ -51,7 +51,6 @@ steps:
       for node in controlplane-1 controlplane-2; do
         expect "Members that the API server on $node uses" "$expected" "$(apiserver_members $node)"
         kubectl -s https://$node:6443 get namespace default -o name || fail "The API server on $node does not work"
-        ssh $node pgrep -x kubelet || fail "The kubelet on $node is not running, so its manifests are not in effect"
       done
     hold: 5s
     points: 2

@@ -14,10 +14,7 @@ start: |
 steps:
   - id: available
     title: Make the cluster survive the loss of any one site
-    until: >
-      all([survives(s) for s in sites]) and leader and
-      all([m.healthy and m.client_port and m.leader == leader for m in voters])
-    check: expect_peer_urls
+    until: all([survives(s) for s in sites]) and leader and all([m.healthy for m in voters])
     points: 3
     hints:
       - For each site, count the voting members outside it. They must be a majority of all voting members.
@@ -30,7 +27,6 @@ steps:
   - id: bounded
     title: Keep writes within 100 ms after the loss of any site, whichever member is elected
     until: all([slowest_write_ms(s) <= 100 for s in sites if site(s).voters])
-    final: true
     points: 2
     hints:
       - >-
@@ -47,7 +43,6 @@ steps:
       (write_ms("east", leader) <= 15 or all([write_ms("east", m) > 15 for m in voters]) or
       unmet("the layout is fast enough, but not with " + leader.name + " in " + leader.site + " as the leader. Use `etcdctl move-leader`")) and
       write_ms("east", leader) <= 15
-    final: true
     points: 2
     hints:
       - The leader and a whole quorum must be close to east. `lab measure` shows the latency from each site.

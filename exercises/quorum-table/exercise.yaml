@@ -28,14 +28,12 @@ steps:
   - id: back
     title: Get all seven members healthy again
     until: leader and all([m.healthy for m in members]) and len(voters) == 7
-    final: true
     hints:
       - "`lab start all`"
 
   - id: table
     title: Write the failure tolerance of each cluster size to `/table/1` through `/table/7`
     until: all([str(committed("/table/" + str(n))).strip() == str((n - 1) // 2) for n in [1, 2, 3, 4, 5, 6, 7]])
-    final: true
     points: 4
     credit:
       - when: "all([committed(\"/table/\" + str(n)) == str((n - 1) // 2) for n in [1, 3, 5, 7]])"

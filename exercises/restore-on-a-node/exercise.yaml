@@ -23,7 +23,6 @@ steps:
     title: Make etcd use `/var/lib/etcd-restored`
     lasting: controlplane/etcd
     until: m1.up and m1.data_dir == "/var/lib/etcd-restored" and restored(m1)
-    final: true
     points: 2
     hints:
       - "`etcdutl snapshot restore` creates the directory. Do not create it beforehand."
@@ -37,7 +36,6 @@ steps:
   - id: back
     title: Get the {{what}} back into etcd
     until: m1.healthy and len(keys("/registry/{{what}}/")) > 0 and not keys("/registry/configmaps/shop/late")
-    final: true
     hold: 2s
     points: 2
     explain: >
@@ -50,10 +48,6 @@ steps:
       listed=$(kubectl --kubeconfig /root/.kube/config get {{what}} -A -o name)
       expect "Number of objects in kubectl get {{what}} -A" \
         "$(etcdctl get /registry/{{what}}/ --prefix --keys-only | grep -c .)" "$(echo "$listed" | grep -c .)"
-      for name in kube-controller-manager kube-scheduler; do
-        [ -n "$(crictl ps -q --name $name)" ] || fail "$name is not running on controlplane"
-      done
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 3s
     points: 1
     hints:

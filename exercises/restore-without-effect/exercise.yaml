@@ -56,7 +56,6 @@ steps:
       any([restored(m) for m in machines]) and
       (all([(m.data_dir + "/").startswith("/var/lib/etcd/") for m in voters]) or
       unmet("a member stores its data outside /var/lib/etcd, and so no longer uses its volume"))
-    final: true
     hints:
       - Run `df` on the directory that etcd now uses. A directory next to `/var/lib/etcd` is on the root filesystem.
     explain: >
@@ -70,7 +69,6 @@ steps:
         for name in kube-apiserver kube-controller-manager kube-scheduler; do
           [ -n "$(ssh $node crictl ps -q --name $name)" ] || fail "$name is not running on $node"
         done
-        ssh $node pgrep -x kubelet || fail "The kubelet is not running on $node"
         kubectl -s https://$node:6443 -n billing get configmaps -o name | grep -x configmap/rates ||
           fail "The API server on $node does not list the ConfigMap rates"
       done

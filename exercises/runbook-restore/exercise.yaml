@@ -30,10 +30,10 @@ steps:
     title: Before the recovery, a snapshot of the survivor is saved in `survivor.db` and verified
     until: >
       saved("survivor.db") and
-      (saved("survivor.db").at > saved("nightly.db").at or unmet("survivor.db is not a new snapshot")) and
+      (saved("survivor.db").at >= now - elapsed or unmet("survivor.db is not a new snapshot")) and
       all([before(saved("survivor.db").at, m.changed_at) for m in machines]) and
       (all([before(saved("survivor.db").verified_at, m.changed_at) for m in machines]) or
-      (saved("survivor.db").restored and any([m.up for m in machines]) and not any([m.changed_at for m in machines])) or
+      (saved("survivor.db").restored and all([not before(m.changed_at, saved("survivor.db").restored_at) for m in machines])) or
       unmet("survivor.db was not verified before the recovery"))
     points: 2
     hints:
@@ -50,9 +50,8 @@ steps:
     title: Three voting members have all the data, and the application's writes succeed
     until: >
       members == [m1, m2, m3] and len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.applied >= leader.applied - 3 for m in voters]) and
+      all([m.healthy and m.applied >= leader.applied - 3 for m in voters]) and
       succeeded("put", "/clients/counter")
-    final: true
     hold: 3s
     points: 4
     credit:

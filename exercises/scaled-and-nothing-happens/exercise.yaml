@@ -30,7 +30,6 @@ steps:
     until: >
       object("deployments", "shop/{{app}}").wanted == 4 and object("deployments", "shop/{{app}}").ready == 4 and
       len(pods("shop/{{app}}")) >= 4
-    final: true
     points: 3
     hints:
       - >-

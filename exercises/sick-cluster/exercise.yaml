@@ -21,6 +21,7 @@ steps:
     until: >
       partitioned and str(committed("/sick/away")).strip() in [m.name for m in groups()[-1]] and len(groups()[-1]) == 1
       and (any([m.fsync_ms > 100 for m in members]) or unmet("the slow disk has already been repaired or removed"))
+    final: false # the last step checks both answers again
     points: 2
     hints:
       - "`etcdctl endpoint health` sends each member a read that requires a quorum. One member fails it."
@@ -34,6 +35,7 @@ steps:
     until: >
       (any([m.fsync_ms > 100 for m in members]) or unmet("the slow disk has already been repaired")) and
       str(committed("/sick/slow")).strip() in [m.name for m in members if m.fsync_ms > 100] and partitioned
+    final: false
     points: 2
     hints:
       - A member with a slow disk can still pass a health check. Time a write through each member.
@@ -48,11 +50,10 @@ steps:
     title: Repair the two members that you named, and leave all five healthy
     until: >
       not partitioned and leader and
-      all([m.healthy and m.client_port and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
+      all([m.healthy and m.fsync_ms < 100 and m.rev == leader.rev for m in members]) and
       len(voters) == 5 and not cut_links and
       str(committed("/sick/slow")).strip() == [m.name for m in members if m != first.leader][0] and
       str(committed("/sick/away")).strip() == [m.name for m in members if m != first.leader][-1]
-    final: true
     points: 2
     hints:
       - Repair the network with `lab heal`, and the disks with `lab disk all ok`.

@@ -22,10 +22,9 @@ steps:
     title: Restore the network, and let the cluster keep a leader for 5 seconds
     until: >
       split_votes >= 1 and not partitioned and leader and leader.term > first.term and len(leaders) == 1 and
-      (max([latency(a, b) for a in members for b in members]) < 100 or
-      unmet("a link still has a latency of 100 ms or more")) and not cut_links
+      (max([latency(a, b) for a in members for b in members]) < 40 or
+      unmet("a link still has a latency of 40 ms or more")) and not cut_links
     hold: 5s
-    final: true
     hints:
       - "Undo your changes: `lab heal`, `lab latency 5ms`, `lab timeouts default`."
     explain: >
@@ -35,7 +34,6 @@ steps:
   - id: written
     title: Write `calm`
     until: succeeded("put", "calm") and committed("calm") != None
-    final: true
     hints:
       - "`etcdctl put calm yes`"
 

@@ -65,7 +65,6 @@ steps:
         fail "The key {{new}} in $path is the old key under a new name"
       [ ! -f /tmp/.key-sum ] || [ "$(echo "$config" | first_key | sha256sum)" = "$(cat /tmp/.key-sum)" ] ||
         fail "The key {{new}} in $path is not the one that your colleague made. If you have no copy of it, start over."
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     lasting: controlplane/kube-apiserver
     hold: 3s
     points: 2

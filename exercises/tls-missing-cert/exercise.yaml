@@ -20,7 +20,6 @@ steps:
     until: >
       any([r.done and not r.insecure and not r.member.reconfigured for r in asked("put", "/secure")]) and
       committed("/secure") != None
-    final: true
     points: 2
     hints:
       - "You need three files: the CA certificate that verifies the member, a client certificate, and the client's key."

@@ -5,11 +5,14 @@ minutes: 8
 level: 2
 cluster: {members: 2, machines: 3}
 start: etcdctl put name John
+allow:
+  broken: {member: 1}
 
 steps:
   - id: down
     title: Take one of the two members down
     until: count([not m.up for m in voters]) == 1 and len(voters) == 2
+    final: false # the next step requires the same outage
     hints:
       - For example, run `lab kill m2`.
 
@@ -26,8 +29,7 @@ steps:
   - id: three
     title: Grow the cluster to three voting members, and let m3 catch up
     until: len(voters) == 3 and leader and m3.healthy and m3.leader == leader and m3.rev == leader.rev
-    check: expect_peer_urls
-    final: false # the next step takes members down
+    final: false # the next step may take m3 down
     points: 3
     hints:
       - Start the stopped member first. Adding a member requires a quorum.

@@ -9,6 +9,7 @@ steps:
   - id: written
     title: Write `through` using a follower as the endpoint
     until: leader and any([succeeded("put", "through", m) for m in members if m != leader])
+    final: false # that follower may become the leader later
     points: 2
     hints:
       - "`lab status` shows which member is the leader."
@@ -19,10 +20,7 @@ steps:
 
   - id: everywhere
     title: Read `through` from each of the three members
-    until: >
-      all([succeeded("get", "through", m) and any([not r.keys_only for r in asked("get", "through", m)])
-      for m in members]) and committed("through") != None
-    final: true
+    until: all([succeeded("get", "through", m) for m in members]) and committed("through") != None
     points: 2
     hints:
       - Query one endpoint at a time, with `ETCDCTL_ENDPOINTS=… etcdctl …`.
