@@ -25,16 +25,12 @@ steps:
   - id: whole
     title: Bring m2 back, and let it catch up
     until: m2.healthy and leader and m2.applied == leader.applied
-    check: expect_peer_urls
     hints:
       - Its data is intact. Run `lab start m2`.
 
   - id: learner
     title: Add m4 as a learner, and let all four members catch up
-    until: >
-      m4.learner and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    final: true
+    until: m4.learner and leader and all([m.healthy and m.applied == leader.applied for m in members])
     points: 3
     hints:
       - >-

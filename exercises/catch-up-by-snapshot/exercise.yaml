@@ -12,6 +12,7 @@ steps:
     until: >
       leader and count([not m.up for m in members]) == 1 and (any([not m.up and leader.index >= m.index + 1500 for m in
       members]) or unmet("the member that is down has missed fewer than 1500 writes"))
+    final: false
     hints:
       - "`lab kill follower`, then `lab load --clients 16 --writes 2000`."
     explain: >
@@ -32,9 +33,8 @@ steps:
   - id: level
     title: Let all three members catch up, and write `back`
     until: >
-      leader and succeeded("put", "back") and all([m.up and m.applied == leader.applied and m.rev == leader.rev for m in
-      members]) and all([m.healthy for m in members]) and len(voters) == 3 and committed("back") != None
-    final: true
+      leader and succeeded("put", "back") and committed("back") != None and
+      all([m.healthy and m.rev == leader.rev for m in [m1, m2, m3]])
     hints:
       - "`etcdctl put back yes`"
 

@@ -45,7 +45,6 @@ steps:
     until: >
       object("deployments", "{{ns}}/{{app}}").wanted == {{replicas}} and object("deployments", "{{ns}}/{{app}}").ready
       == {{replicas}}
-    final: true
     hold: 3s
     points: 2
     credit:

@@ -11,7 +11,7 @@ start: |
 steps:
   - id: read-old
     title: Read `config` at an earlier revision
-    until: any([r.done and not r.keys_only and r.asked_rev > 0 and r.asked_rev < revision for r in asked("get", "config")])
+    until: any([r.found and r.asked_rev > 0 and r.asked_rev < revision for r in asked("get", "config")])
     hints:
       - "`etcdctl get config --rev=4`"
     explain: >
@@ -38,7 +38,7 @@ steps:
   - id: kept
     title: Read the current value of `config`, and leave it unchanged
     while: compacted >= first.revision
-    until: any([r.done and not r.keys_only for r in asked("get", "config")]) and committed("config") == "version-10"
+    until: succeeded("get", "config") and committed("config") == "version-10"
     hints:
       - "`etcdctl get config`"
     explain: >

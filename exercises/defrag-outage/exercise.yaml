@@ -38,8 +38,7 @@ steps:
 
   - id: defragmented
     title: Defragment each member after the compaction, and leave all three healthy
-    until: all([m.defragmented and m.healthy and m.client_port and not m.defragmenting for m in [m1, m2, m3]])
-    final: true
+    until: all([m.defragmented and m.healthy and not m.defragmenting for m in [m1, m2, m3]])
     points: 3
     hints:
       - The script showed how long one member takes. By default, `etcdctl` waits only five seconds.

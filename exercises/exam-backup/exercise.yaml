@@ -34,7 +34,6 @@ steps:
     until: >
       saved("{{dir}}/{{file}}") and (verified("{{dir}}/{{file}}") or saved("{{dir}}/{{file}}").restored) and
       saved("{{dir}}/{{file}}").rev >= first.revision
-    final: true
     points: 2
     credit:
       - when: any([s.verified for s in snapshots])
@@ -46,7 +45,6 @@ steps:
   - id: recorded
     title: "`{{key}}` contains the snapshot's revision"
     until: saved("{{dir}}/{{file}}") and saved("{{dir}}/{{file}}").rev >= first.revision and str(committed("{{key}}")).strip() == str(saved("{{dir}}/{{file}}").rev)
-    final: true
     points: 2
     explain: >
       Use the revision stored in the file. The cluster's revision increases with every write, including this one.

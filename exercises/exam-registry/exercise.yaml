@@ -18,7 +18,6 @@ steps:
     until: >
       str(committed("/answers/pods")).strip() in [str(len(keys(p))) for p in ["/registry/pods/{{ns}}/"]] and
       (count([r.done for r in asked("put", "/answers/pods")]) <= 2 or unmet("the answer was written more than twice"))
-    final: true
     points: 2
     credit:
       - when: str(committed("/answers/pods")).strip() in [str(len(keys(p))) for p in ["/registry/pods/{{ns}}/"]]
@@ -33,7 +32,6 @@ steps:
       "/answers/image")]) <= 2 or unmet("the answer was written more than twice")) and (any([("\"" +
       str(committed("/answers/image")).strip() + "\"") in str(was(k)) for k in
       ["/registry/deployments/shop/{{deployment}}"]]) or unmet("the answer is not the image of that Deployment"))
-    final: true
     points: 3
     credit:
       - when: >

@@ -16,7 +16,7 @@ fault: |
 steps:
   - id: running
     title: Get all three members healthy
-    until: all([m.healthy for m in members]) and process("{{machine}}", "etcd").up and len(voters) == 3
+    until: all([m.healthy for m in [m1, m2, m3]]) and process("{{machine}}", "etcd").up
     hold: 2s
     points: 1
     hints:
@@ -26,7 +26,6 @@ steps:
     title: Make the member on `{{machine}}` start automatically after a reboot
     until: machine("{{machine}}").boots > 0 and process("{{machine}}", "etcd").at_boot and all([m.healthy for m in members])
     lasting: "{{machine}}"
-    final: true
     hold: 5s
     points: 2
     hints:

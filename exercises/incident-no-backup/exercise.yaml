@@ -19,8 +19,7 @@ steps:
       saved("last.db") and saved("last.db").rev >= first.revision and
       (all([before(saved("last.db").at, m.changed_at) for m in machines]) or
       unmet("a member was started, wiped or restored before you saved last.db. Start over, and save it first")) and
-      (before(saved("last.db").verified_at, m2.changed_at) or
-      (saved("last.db").restored and m2.up and not m2.changed_at and not any([restored(m) for m in machines])) or
+      (before(saved("last.db").verified_at, m2.changed_at) or before(saved("last.db").restored_at, m2.changed_at) or
       unmet("last.db was not verified before the recovery"))
     points: 2
     hints:
@@ -33,9 +32,11 @@ steps:
     title: Make m1, m2 and m3 healthy voting members with all the data under `/registry/`
     until: >
       members == [m1, m2, m3] and not learners and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members]) and not
-      missing("/registry/")
-    final: true
+      all([m.healthy and m.rev == leader.rev for m in members]) and not missing("/registry/")
+    check: |
+      for i in 1 2 3; do
+        etcdctl member list | grep -qF "m$i, http://10.0.0.1$i:2380," || fail "The peer URL of m$i is not http://10.0.0.1$i:2380"
+      done
     points: 4
     credit:
       - when: leader and len(voters) >= 1 and not missing("/registry/")

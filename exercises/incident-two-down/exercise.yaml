@@ -26,7 +26,6 @@ steps:
   - id: quorum
     title: Restore quorum, and write `/incident/over`
     until: leader and committed("/incident/over") != None
-    final: true
     points: 2
     hints:
       - The disk of m2 is intact, as `lab status` shows.
@@ -38,8 +37,9 @@ steps:
     title: Replace m3, and get all the data onto all three members
     until: >
       called("MemberRemove") >= 1 and members == [m1, m2, m3] and not learners and leader and
-      all([m.healthy and m.client_port and m.leader == leader and m.applied == leader.applied for m in members])
-    check: expect_peer_urls
+      all([m.healthy and m.rev == leader.rev for m in members])
+    check: |
+      etcdctl member list | grep -qF "m3, http://10.0.0.13:2380," || fail "No member named m3 has the peer URL http://10.0.0.13:2380"
     points: 4
     credit:
       - when: not m3.voter and len(voters) == 2 and leader

@@ -20,7 +20,6 @@ steps:
       expect "Members that the API server on $node uses" "etcd-1 etcd-2 etcd-3" "$(apiserver_members $node)"
       kubectl get nodes -l node-role.kubernetes.io/control-plane | grep -q "^$node  *Ready" ||
         fail "$node is not a Ready control plane node"
-      ssh $node pgrep -x kubelet || fail "The kubelet on $node is not running"
       kubectl -s https://$node:6443 get namespace default -o name || fail "The API server on $node does not work"
     points: 3
     hints:
@@ -33,7 +32,6 @@ steps:
       expect "Members that the API server on $node uses" "etcd-1 etcd-2 etcd-3" "$(apiserver_members $node)"
       kubectl get nodes -l node-role.kubernetes.io/control-plane | grep -q "^$node  *Ready" ||
         fail "$node is not a Ready control plane node"
-      ssh $node pgrep -x kubelet || fail "The kubelet on $node is not running"
       kubectl -s https://$node:6443 get namespace default -o name || fail "The API server on $node does not work"
     points: 2
     hints:

@@ -9,6 +9,7 @@ steps:
   - id: attached
     title: Attach `session` to a 10-second lease
     until: ttl_of("session") == 10
+    final: false
     hints:
       - "`etcdctl lease grant 10` creates a 10-second lease and prints its ID."
       - "`etcdctl put session open --lease=ID`"
@@ -36,6 +37,7 @@ steps:
       ttl_of("worker") == 10 and now - leased_at("worker") >= 1 and
       (succeeded("put", "worker") or unmet("you wrote worker before session expired. Write it again"))
     hold: 29s
+    final: false
     points: 2
     hints:
       - "`etcdctl lease keep-alive ID` renews a lease until you stop the command."

@@ -15,6 +15,7 @@ steps:
       leader and previous and up(previous) and succeeded("MoveLeader") and
       (any([r.done and not r.down and r.at <= leader.elected_at for r in asked("MoveLeader")]) or
       unmet("leadership has not been transferred while all members were running"))
+    final: false
     points: 2
     hints:
       - "`etcdctl member list` shows the member IDs, and `etcdctl endpoint status` shows the leader."
@@ -28,6 +29,7 @@ steps:
     until: >
       leader and previous and (any([m.started_at > leader.elected_at for m in [previous, first.leader]]) or
       unmet("the former leader has not been restarted since the transfer"))
+    final: false
     hints:
       - >-
         `lab stop MEMBER` shuts a member down gracefully, and `lab start MEMBER` starts it. The member is now a follower,
@@ -36,9 +38,8 @@ steps:
   - id: written
     title: Write `served` and leave all members healthy, with less than half a second without a leader
     until: >
-      succeeded("put", "served") and unavailable < 0.5 and leader and up(previous) and previous.applied ==
-      leader.applied and all([m.healthy for m in members]) and len(voters) == 3 and committed("served") != None
-    final: true
+      succeeded("put", "served") and committed("served") != None and unavailable < 0.5 and leader and
+      all([m.healthy for m in [m1, m2, m3]])
     hints:
       - >-
         Run `etcdctl put served yes`. Time without a leader adds up over the whole exercise. If it has reached half a

@@ -18,6 +18,7 @@ steps:
   - id: looked
     title: Inspect `nightly.db`
     until: verified("nightly.db")
+    final: false
     hints:
       - "`etcdutl snapshot status nightly.db -w table`"
     explain: >
@@ -52,7 +53,6 @@ steps:
     until: >
       str(committed("/lost/orders")).strip() == "2" and version("/lost/orders") <= 2 and (count([r.done for r in
       asked("put", "/lost/orders")]) <= 2 or unmet("the answer was written more than twice"))
-    final: true
     hold: 3s
     points: 2
     hints:

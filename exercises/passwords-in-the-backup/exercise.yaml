@@ -39,7 +39,6 @@ steps:
       unmet("some Secrets in etcd are not encrypted"))
     check: |
       kubectl get secrets -A -o name || fail "The API server cannot read every Secret"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     lasting: controlplane/kube-apiserver
     hold: 3s
     points: 2

@@ -21,6 +21,7 @@ steps:
   - id: defragmented
     title: Defragment every member after the compaction
     until: all([m.defragmented > 0 for m in members])
+    holds_until: saved
     points: 2
     hints:
       - Each member has its own file, and only defragmentation rewrites it.

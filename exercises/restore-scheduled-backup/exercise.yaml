@@ -43,7 +43,6 @@ steps:
     until: >
       restored(m1) and (any([s.at > restored(m1).at for s in snapshots]) or
       unmet("there is no uncompressed snapshot from after the restore"))
-    final: true
     hints:
       - "`systemctl start etcd-backup.service` runs the job without waiting for the timer."
 

@@ -21,12 +21,12 @@ fault: |
 allow:
   change: [/clients/counter]
   separate_clusters: true
+  broken: {machine: 1}
 
 steps:
   - id: saved
     title: "`backup.db` is verified and contains every write committed before the script started"
     until: verified("backup.db") and saved("backup.db").rev >= first.revision
-    final: true
     points: 3
     hints:
       - "`etcdctl snapshot save` copies the data of one member, even if that member is behind."
@@ -57,8 +57,9 @@ steps:
     while: voters == [m4]
     until: >
       saved("backup.db") and m4.role == "leader" and m4.rev >= saved("backup.db").rev and
-      any([r.done and not r.keys_only for r in asked("get", "/shop/open", m4)])
-    final: true
+      succeeded("get", "/shop/open", m4)
+    check: |
+      expect "The peer URL of m4" http://10.0.0.14:2380 "$(etcdctl --endpoints m4:2379 member list | cut -d, -f4)"
     hold: 1s
     points: 3
     hints:
@@ -71,7 +72,7 @@ steps:
         until the read succeeds.
 
 never:
-  - when: any([succeeded(kind, "/clients/counter", m4) for kind in ["get", "put", "delete"]])
+  - when: any([r.done for kind in ["get", "put", "delete"] for r in asked(kind, "/clients/counter", m4)])
     say: A key under `/clients/` was read or written on m4, whose copy is out of date.
     fatal: true
   - when: >

@@ -25,7 +25,6 @@ steps:
   - id: named
     title: "`/runbook/slow` names the member with the failing disk"
     until: str(committed("/runbook/slow")).strip() in [m.name for m in machines if m.fsync_ms > 100]
-    final: true
     hints:
       - >-
         Each member counts its fsyncs: `curl -s http://m1:2379/metrics | grep wal_fsync`. `_sum` divided by `_count` is
@@ -47,9 +46,8 @@ steps:
     title: Three voting members, including m4, have caught up, with less than half a second without a leader
     until: >
       m4.voter and not learners and len(voters) == 3 and leader and
-      all([m.healthy and m.client_port and m.fsync_ms < 100 and m.applied >= leader.applied - 3 for m in voters]) and
+      all([m.healthy and m.fsync_ms < 100 and m.applied >= leader.applied - 3 for m in voters]) and
       unavailable < 0.5
-    check: expect_peer_urls
     hold: 3s
     points: 3
     credit:

@@ -18,6 +18,7 @@ steps:
     until: >
       leader and leader.fsync_ms < 50 and (any([m.fsync_ms >= 300 for m in members]) or
       unmet("the slow disk has already been repaired or removed"))
+    final: false
     points: 3
     hints:
       - Every write waits for the leader's disk, but not for a single slow follower.
@@ -38,16 +39,13 @@ steps:
 
   - id: well
     title: Make all disks fast, and get all three members caught up
-    until: >
-      leader and all([m.fsync_ms < 50 and m.applied == leader.applied for m in members]) and all([m.healthy for m in
-      members]) and len(voters) == 3
+    until: leader and all([m.fsync_ms < 50 and m.healthy and m.applied == leader.applied for m in members])
     hold: 1s
-    final: true
     hints:
       - "`lab disk all ok`"
 
 never:
-  - when: any([not m.up for m in members])
+  - when: any([not m.up for m in [m1, m2, m3]])
     say: A member went down. Start over, and transfer leadership while all members are running.
     fatal: true
 

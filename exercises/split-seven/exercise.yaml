@@ -10,6 +10,7 @@ steps:
   - id: split
     title: Partition the members into groups of four and three
     until: "[len(g) for g in groups()] == [4, 3]"
+    final: false
     hints:
       - For example, run `lab partition m1,m2,m3,m4 m5,m6,m7`.
     explain: >
@@ -45,10 +46,7 @@ steps:
 
   - id: together
     title: Heal the network, and let all seven members reach the same revision
-    until: >
-      not partitioned and committed('majority') != None and all([m.healthy and m.rev == revision for m in members]) and
-      len(voters) == 7 and not cut_links
-    final: true
+    until: not partitioned and committed("majority") != None and all([m.healthy and m.rev == revision for m in members])
     hints:
       - "`lab heal`, then wait a few seconds."
     explain: >
@@ -56,7 +54,7 @@ steps:
       committed writes.
 
 never:
-  - when: any([not m.up for m in members])
+  - when: any([not m.up for m in [m1, m2, m3, m4, m5, m6, m7]])
     say: A member went down, but all seven must keep running. Start over.
     fatal: true
 

@@ -15,6 +15,7 @@ steps:
   - id: moved-on
     title: Isolate one member, and set `/stock/{{item}}` to `9` on the others
     until: partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9"
+    final: false
     hints:
       - "`lab partition m3` isolates m3. If it was the leader, the others need about two seconds to elect a new one."
       - Use one of the other two members as the only endpoint. For example, m1 is at `http://10.0.0.11:2379`.
@@ -24,9 +25,10 @@ steps:
   - id: stale
     title: Read the stale value from the isolated member
     until: >
-      partitioned and (any([any([r.done and not r.keys_only for r in asked("get", "/stock/{{item}}", m)]) and not
-      m.healthy and m.rev < mod("/stock/{{item}}") for m in members]) or
+      partitioned and
+      (any([succeeded("get", "/stock/{{item}}", m) and not m.healthy and m.rev < mod("/stock/{{item}}") for m in members]) or
       unmet("the isolated member has not returned the stale value"))
+    final: false
     points: 2
     hints:
       - Use the isolated member as the endpoint. A default read fails there, because the member cannot reach a leader.
@@ -49,9 +51,8 @@ steps:
   - id: whole
     title: Heal the network, and let the value `9` reach all three members
     until: >
-      not partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9" and all([m.rev == leader.rev for m
-      in members]) and all([m.healthy for m in members]) and len(voters) == 3 and not cut_links
-    final: true
+      not partitioned and leader and str(committed("/stock/{{item}}")).strip() == "9" and
+      all([m.healthy and m.rev == leader.rev for m in [m1, m2, m3]])
     hints:
       - Run `lab heal`, and wait a few seconds.
 

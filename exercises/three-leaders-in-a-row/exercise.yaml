@@ -4,6 +4,8 @@ lesson: leader-and-followers
 minutes: 6
 level: 2
 cluster: {members: 7}
+allow:
+  broken: {member: 3}
 
 steps:
   - id: one
@@ -12,6 +14,7 @@ steps:
       committed("one") != None and (term_of("one") > first.term or unmet("the key was written under the first leader"))
       and (count([not m.up and (m == first.leader or m.led > 0) for m in members]) >= 1 or
       unmet("no former leader is down"))
+    holds_until: three
     hints:
       - "`lab kill leader`, then `lab until leader`, then `etcdctl put one 1`."
     explain: >
@@ -23,6 +26,7 @@ steps:
       committed("two") != None and (term_of("two") > term_of("one") or
       unmet("the key was written under the same leader as the key before it")) and (count([not m.up and (m ==
       first.leader or m.led > 0) for m in members]) >= 2 or unmet("fewer than two former leaders are down"))
+    holds_until: three
     hints:
       - Do the same again with the new leader.
     explain: >
@@ -35,7 +39,6 @@ steps:
       unmet("the key was written under the same leader as the key before it")) and (count([(not m.up or m.starts > 0 or
       fault("resume", m) > 0) and (m == first.leader or m.led > 0) for m in members]) >= 3 or
       unmet("fewer than three leaders were taken down"))
-    final: true
     points: 2
     hints:
       - Don't start any member in between.
@@ -43,10 +46,15 @@ steps:
       The four remaining members are exactly a quorum. The cluster cannot tolerate another failure.
 
 never:
-  - when: committed("three") == None and any([m.starts > 0 or fault("resume", m) for m in members])
+  # A write to `three` out of turn does not lift these rules.
+  - when: >
+      (committed("two") == None or term_of("three") <= term_of("two")) and
+      any([m.starts > 0 or fault("resume", m) for m in members])
     say: You brought a member back before writing all three keys. Start over.
     fatal: true
-  - when: committed("three") == None and quorum_lost and not any([m.starts > 0 for m in members])
+  - when: >
+      (committed("two") == None or term_of("three") <= term_of("two")) and
+      quorum_lost and not any([m.starts > 0 for m in members])
     say: Fewer than four members are connected, so no leader can be elected. Heal the network or start over.
     costs: 1
 

@@ -21,6 +21,7 @@ steps:
   - id: found
     title: Write the name of the member with the untrusted certificate to `/tls/odd`
     until: leader and str(committed("/tls/odd")).strip() in [m.name for m in members if m.rev < leader.rev - 1]
+    final: false
     points: 2
     hints:
       - >-
@@ -33,8 +34,7 @@ steps:
   - id: trusted
     title: Get the member named in `/tls/odd` trusted again, and `/tls/mended` onto all three members
     until: >
-      committed("/tls/mended") != None and leader and all([m.up and m.rev == leader.rev for m in members]) and
-      all([m.healthy for m in members]) and len(voters) == 3 and all([m.leader == leader for m in members]) and
+      committed("/tls/mended") != None and leader and all([m.healthy and m.rev == leader.rev for m in [m1, m2, m3]]) and
       str(committed("/tls/odd")).strip() == [m.name for m in members if m != first.leader][0] and
       (all([m.name == str(committed("/tls/odd")).strip() for m in members if m.reconfigured]) or
       unmet("one of the other two members has different flags. Restore its original flags"))

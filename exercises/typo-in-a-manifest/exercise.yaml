@@ -14,7 +14,6 @@ steps:
   - id: running
     title: Get etcd running with its original data
     until: m1.healthy and keys("/registry/deployments/")
-    final: true
     hold: 3s
     points: 2
     hints:
@@ -27,9 +26,6 @@ steps:
   - id: api
     title: Get the API server working again
     until: api
-    check: |
-      kubectl --kubeconfig /root/.kube/config get node controlplane -o name || fail "kubectl does not work on controlplane"
-      pgrep -x kubelet || fail "The kubelet on controlplane is not running, so the manifests are not in effect"
     hold: 5s
     points: 1
     hints:

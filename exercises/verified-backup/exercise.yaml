@@ -34,7 +34,6 @@ steps:
     until: >
       saved("backup.db") and (verified("backup.db") or saved("backup.db").restored) and
       saved("backup.db").rev >= first.revision
-    final: true
     hints:
       - "`etcdutl snapshot status backup.db -w table`"
     explain: >
@@ -43,7 +42,6 @@ steps:
   - id: copied
     title: Write the snapshot's revision to `/backups/revision`
     until: saved("backup.db") and saved("backup.db").rev >= first.revision and str(committed("/backups/revision")).strip() == str(saved("backup.db").rev)
-    final: true
     points: 2
     hints:
       - >-

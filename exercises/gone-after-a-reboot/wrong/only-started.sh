@@ -1,4 +1,4 @@
-# stops at: again
+# stops at: running
 ssh {{machine}} systemctl start etcd
 sleep 3
 ssh {{machine}} reboot
