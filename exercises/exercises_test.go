@@ -150,7 +150,7 @@ func TestMistakes(t *testing.T) {
 	}{
 		{"unknown field", yaml("minutes:", "minuts:"), at + `3:1: unknown field minuts; valid fields are title, lesson, section, minutes, level, version, kind, incident, may_lose, vary, cluster, files, start, fault, scenario, scenario_timeout, allow, steps, any_order, never, par, explain, summary`},
 		{"missing field", yaml("lesson: some-lesson\n", ""), at + "1:1: an exercise: missing required field lesson"},
-		{"unknown field of a step", yaml("    hold:", "    holds:"), at + `10:5: unknown field holds; valid fields are id, title, until, check, final, reboot, lasting, while, stays, hold, within, points, hint, hints, explain`},
+		{"unknown field of a step", yaml("    hold:", "    holds:"), at + `10:5: unknown field holds; valid fields are id, title, until, check, final, holds_until, reboot, lasting, while, stays, hold, within, points, hint, hints, explain`},
 		{"field twice", yaml("minutes: 5", "minutes: 5\nminutes: 6"), at + "4:1: duplicate field minutes"},
 		{"empty title", yaml("title: Kill it", "title: ''"), at + "1:8: expected a string"},
 		{"number", yaml("minutes: 5", "minutes: five"), at + `3:10: expected an integer of at least 1, not "five"`},

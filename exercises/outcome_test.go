@@ -1,32 +1,52 @@
 package exercises
 
 import (
+	"reflect"
 	"strings"
 	"testing"
+
+	"quorumlab/grader"
+	"quorumlab/lab/damage"
 )
 
 func withYAML(old, replacement string) map[string]string {
 	return map[string]string{"exercise.yaml": strings.Replace(good, old, replacement, 1)}
 }
 
-func TestVersion1KeepsItsHash(t *testing.T) {
-	if load(t, folder(withYAML("level: 2", "level: 2\nversion: 1"))).SHA256 != load(t, folder(nil)).SHA256 {
-		t.Error("`version: 1` changes the compiled exercise")
+func TestVersionChangesNothing(t *testing.T) {
+	if load(t, folder(withYAML("level: 2", "level: 2\nversion: 2"))).SHA256 != load(t, folder(nil)).SHA256 {
+		t.Error("`version: 2` changes the compiled exercise")
 	}
 }
 
-func TestStepWithACheckIsFinalByDefault(t *testing.T) {
+func TestAStateIsFinalByDefault(t *testing.T) {
 	for fields, want := range map[string]bool{
-		"hold: 1s":                           false,
-		"final: true":                        true,
+		"until: not up(m1)":                  true,
+		"until: m1.up":                       true,
+		`until: succeeded("put") and leader`: true,
 		"check: test -f x":                   true,
-		"final: false\n    check: test -f x": false,
+		`until: succeeded("put", m1)`:        false,
+		`until: any([r.done for r in asked("put")]) and writes.failed == 0`: false,
+		"until: leader\n    while: partitioned":                             false,
+		"until: not up(m1)\n    final: false":                               false,
+		"check: test -f x\n    holds_until: LATER":                          false,
 	} {
-		files := withYAML("within: 1m", fields)
-		files["exercise.yaml"] += "version: 2\n"
-		if got := load(t, folder(files)).Spec.Steps[1].Final; got != want {
+		later := load(t, folder(nil)).Spec.Steps[1].ID
+		files := withYAML("until: not up(first.leader)", strings.ReplaceAll(fields, "LATER", later))
+		if got := load(t, folder(files)).Spec.Steps[0].Final; got != want {
 			t.Errorf("%q: final is %t", fields, got)
 		}
+	}
+}
+
+func TestAllowBroken(t *testing.T) {
+	files := withYAML("level: 2", "level: 2\nallow: {broken: {member: 2, peers: [m1, m3], slow: m2, alarm: All}}")
+	want := []grader.Exception{
+		{Kind: damage.Member, Count: 2}, {Kind: damage.Peers, Machines: []string{"m1", "m3"}},
+		{Kind: damage.Slow, Machines: []string{"m2"}}, {Kind: damage.Alarm},
+	}
+	if got := load(t, folder(files)).Spec.Allow.Broken; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v", got)
 	}
 }
 
@@ -41,11 +61,16 @@ func TestErrorsNameTheirCause(t *testing.T) {
 		{"no-break between arguments", "within: 1m", "check: expect a\u00a0b c", ":17:20: this is a no-break space"},
 		{"folded check", "within: 1m", "check: >\n      true\n      false", "write `check: |`"},
 		{"process substitution", "within: 1m", "check: diff <(ls) x", ":17: process substitution"},
-		{"check without a version", "within: 1m", "check: test -f x", "require `version: 2`"},
 		{"unquoted pattern", "level: 2", "level: 2\nallow: {delete: [*]}", "put quotes around"},
 		{"no condition", "until: not up(first.leader)", "points: 1", "a step must have until, check, or both"},
-		{"no version", "level: 2", "level: 2\nallow: {insecure: true}", "require `version: 2`"},
-		{"future version", "level: 2", "level: 2\nversion: 3", "from 1 to 2"},
+		{"the first version", "level: 2", "level: 2\nversion: 1", "version: remove this line"},
+		{"unknown damage", "level: 2", "level: 2\nallow: {broken: {members: 1}}", "valid fields are member, "},
+		{"unknown machine", "level: 2", "level: 2\nallow: {broken: {member: [m1, m7]}}", `among m1, m2, m3, not "m7"`},
+		{"a switch for a count", "level: 2", "level: 2\nallow: {broken: {member: true}}", "expected a number, all"},
+		{"no machines", "level: 2", "level: 2\nallow: {broken: {member: 0}}", "at least 1"},
+		{"a count of alarms", "level: 2", "level: 2\nallow: {broken: {alarm: 1}}", "alarm: expected all"},
+		{"holds until nothing", "within: 1m", "holds_until: nowhere", ":17:18: holds_until: no later step"},
+		{"final and holds_until", "within: 1m", "final: true\n    holds_until: x", "remove final or holds_until"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			_, err := Load(Folder{FS: folder(withYAML(test.old, test.replacement))})

@@ -70,12 +70,12 @@ func (g *Grader) isAudited() bool {
 // noteRepairs ends the exemption of what has been repaired, so that it cannot be broken again for free.
 func (g *Grader) noteRepairs() {
 	if len(g.auditing.exempt) > 0 {
-		g.damage()
+		g.findDamage()
 	}
 }
 
-// damage returns what is broken now and was not in the baseline, whether or not the exercise allows it.
-func (g *Grader) damage() []damage.Finding {
+// findDamage returns what is broken now and was not in the baseline, whether or not the exercise allows it.
+func (g *Grader) findDamage() []damage.Finding {
 	a, found := &g.auditing, g.auditor.Damage()
 	// One finding can hide another on its machine, so an exemption ends only when that machine has none.
 	a.exempt = slices.DeleteFunc(a.exempt, func(old damage.Finding) bool {
@@ -98,7 +98,7 @@ func (g *Grader) audit(now int64) (found []damage.Finding, done bool) {
 		return nil, false
 	}
 	if a.seenMicros == 0 || now >= a.seenMicros+auditReuseMicros {
-		a.seen, a.seenMicros = g.damage(), now
+		a.seen, a.seenMicros = g.findDamage(), now
 	}
 	if found = g.spec.Allow.Unexcused(a.seen); len(found) > 0 {
 		a.wroteMicros = 0

@@ -54,6 +54,7 @@ func (a *activity) idleAt(micros int64) int64 {
 type finalCheck struct {
 	waiting       bool  // the page was told that the check is pending
 	requested     bool  // the learner asked for a check in this tick
+	postponed     bool  // the page was told that the answer to that waits for the audit's writes
 	retryMicros   int64 // the earliest time of the next try
 	partialMicros int64 // when an unfinished attempt was last rechecked
 }
@@ -136,6 +137,7 @@ func (g *Grader) confirm(s *step, now int64) bool {
 		return true
 	}
 	s.holdMicros, s.reopened = -1, true
+	s.nearest = nearestMiss{} // it was passed since
 	g.setState(s, Active, now)
 	return false
 }
@@ -203,9 +205,17 @@ func (g *Grader) RequestCheck() error {
 	return nil
 }
 
+// postponeAnswer tells the page once that a requested check needs more ticks, so that it resumes a paused run.
+func (g *Grader) postponeAnswer() {
+	if g.final.requested && !g.final.postponed {
+		g.final.postponed = true
+		g.say(event.Event{Type: event.Check, What: "requested", State: "auditing"})
+	}
+}
+
 // answerRequest emits one line for each unmet requirement, and the explanation after a preface.
 func (g *Grader) answerRequest(preface string) {
-	g.final.requested = false
+	g.final.requested, g.final.postponed = false, false
 	var lines []string
 	for _, s := range g.steps {
 		switch {

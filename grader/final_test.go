@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
 )
 
@@ -13,6 +14,7 @@ type fakeCluster struct {
 	flags  map[string]bool
 	damage []string
 	runs   int
+	fakeAuditor
 }
 
 func (c *fakeCluster) RunCheck(script string) (bool, string, func() bool) {
@@ -53,7 +55,7 @@ func newOutcomeRunOn(t *testing.T, prepare func(*Spec, *fakeCluster)) *outcomeRu
 	prepare(spec, &cluster)
 	r := &outcomeRun{t: t, fakeCluster: cluster, report: NewReport(spec)}
 	var err error
-	r.Grader, err = New(spec, Options{Inspector: &r.fakeCluster, Emit: func(e event.Event) {
+	r.Grader, err = New(spec, Options{Inspector: &r.fakeCluster, Auditor: &r.fakeAuditor, Emit: func(e event.Event) {
 		if r.report.Observe(&e); e.Type == event.Check && e.What == "requested" {
 			r.answer = e.Text
 		}
@@ -61,6 +63,8 @@ func newOutcomeRunOn(t *testing.T, prepare func(*Spec, *fakeCluster)) *outcomeRu
 	if err != nil {
 		t.Fatal(err)
 	}
+	r.Grader.NoteBaseline()
+	r.found = append(r.found, r.byFault...)
 	r.Observe(&event.Event{Type: event.Ready})
 	r.wait(1)
 	return r
@@ -128,15 +132,6 @@ func TestBrokenRuleWithholdsTheLastStep(t *testing.T) {
 	r.expect(true, 3, "")
 }
 
-func TestVersion1HasNoRulesOrFinalCheck(t *testing.T) {
-	r := newOutcomeRun(t, func(s *Spec) { s.Version = 0 })
-	r.damage = []string{"The key k is missing."}
-	r.set("a", true)
-	r.set("a", false)
-	r.set("b", true)
-	r.expect(true, 3, "")
-}
-
 func TestFatalNeverBeforeTheFinalCheck(t *testing.T) {
 	r := newOutcomeRun(t, func(s *Spec) { s.Never = []Never{{When: "ran.ok > 2", Say: "No.", Fatal: true}} })
 	r.set("a", true)
@@ -169,14 +164,14 @@ func TestRequestCheck(t *testing.T) {
 	r := newOutcomeRun(t, nil)
 	r.damage = []string{"The key k is missing."}
 	r.RequestCheck()
-	if r.wait(0.01); r.answer != "A: a is off\nThe key k is missing." {
+	if r.wait(0.02); r.answer != "A: a is off\nThe key k is missing." {
 		t.Errorf("got %q", r.answer)
 	}
 	r.damage = nil
 	r.set("a", true)
 	r.set("b", true)
 	r.RequestCheck()
-	r.wait(0.01)
+	r.wait(0.02)
 	r.expect(true, 3, "")
 
 	exam := newOutcomeRun(t, func(s *Spec) { s.Exam = true })
@@ -187,7 +182,11 @@ func TestRequestCheck(t *testing.T) {
 
 func TestRulesNameTheExceptions(t *testing.T) {
 	spec := Spec{Version: Version, Allow: Allow{Change: []string{"a", "nodes/n#spec"}, Insecure: true}}
+	spec.Allow.Broken = []Exception{{Kind: damage.Alarm}, {Kind: damage.Slow, Machines: []string{"m2"}}, {Kind: damage.Member, Count: 1}}
 	want := []string{
+		"Leave nothing broken that worked at the start, or that the task repairs: members, their connections, disks and " +
+			"certificates. Each process must be able to restart. At the end, one member may be down; `m2` may have " +
+			"a slow disk or network link; alarms may be active.",
 		"Existing keys must not be deleted, re-created or changed. You may change `a`, `spec` of `nodes/n`.",
 		"The running etcd members must form one cluster.",
 	}
@@ -200,16 +199,16 @@ func TestRequestCheckDoesNotRevealTheFault(t *testing.T) {
 	r := newOutcomeRun(t, func(s *Spec) { s.Fault = "etcdctl del k" })
 	r.damage = []string{"The key k is missing."}
 	r.RequestCheck()
-	if r.wait(0.01); r.answer != "A: a is off" {
+	if r.wait(0.02); r.answer != "A: a is off" {
 		t.Errorf("with open steps: got %q", r.answer)
 	}
 	r.set("a", true)
 	r.set("b", true)
 	r.RequestCheck()
-	if r.wait(0.01); r.answer != r.damage[0] {
+	if r.wait(0.02); r.answer != r.damage[0] {
 		t.Errorf("after the steps: got %q", r.answer)
 	}
-	if rule := r.spec.Rules()[0]; !strings.Contains(rule, "except to restore") {
+	if rule := r.spec.Rules()[1]; !strings.Contains(rule, "except to restore") {
 		t.Errorf("the rule forbids the repair: %s", rule)
 	}
 }

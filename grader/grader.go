@@ -275,6 +275,7 @@ func (g *Grader) Tick(nowMicros int64) {
 	}
 	if g.awaitsWrites(now) { // they move the members' indexes, which must not reopen a step
 		g.judgeNevers()
+		g.postponeAnswer()
 		return
 	}
 	due := g.wakes > 0 && now >= g.wakes || g.final.requested
@@ -286,7 +287,7 @@ func (g *Grader) Tick(nowMicros int64) {
 	g.judge(now)
 	g.activity.acted = false
 	if g.final.requested && g.auditing.writes != nil {
-		g.say(event.Event{Type: event.Check, What: "requested", State: "waiting"}) // the answer follows the writes
+		g.postponeAnswer()
 	} else if g.final.requested {
 		g.startProof(now)
 		g.answerRequest(g.sinceLastCommand().failure)

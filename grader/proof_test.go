@@ -100,7 +100,7 @@ func TestRebootsStopAtAMemberThatStaysDown(t *testing.T) {
 }
 
 func TestRebootNamesAMachine(t *testing.T) {
-	spec := Spec{ID: "x", Title: "X", Steps: []Step{{ID: "r", Title: "R", Reboot: []string{"node01", "node07"}}}}
+	spec := Spec{ID: "x", Title: "X", Version: Version, Steps: []Step{{ID: "r", Title: "R", Reboot: []string{"node01", "node07"}}}}
 	spec.World.Topology, spec.World.Members = "kubeadm", 1
 	if err := spec.Check(); err == nil || !strings.Contains(err.Error(), `"node07" is not a machine`) {
 		t.Errorf("got %v", err)

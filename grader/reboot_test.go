@@ -31,7 +31,7 @@ func newIncidentRun(t *testing.T) *incidentRun {
 		},
 	}
 	var err error
-	r.Grader, err = New(spec, Options{Inspector: &r.fakeCluster, Emit: func(e event.Event) {
+	r.Grader, err = New(spec, Options{Inspector: &r.fakeCluster, Auditor: &r.fakeAuditor, Emit: func(e event.Event) {
 		if e.Type == event.Incident && e.What == "reboot" {
 			r.rebooted = append(r.rebooted, e.Key)
 			r.power(e.Key, "off")
@@ -159,7 +159,7 @@ func TestFailedRebootWaitsForTheNextResolve(t *testing.T) {
 	r.observe(event.Event{Type: event.Incident, What: "escalate"})
 	r.wait(1)
 	r.expect(escalatedEarly, "a", "a")
-	if v := r.Verdict(); !v.Complete || v.Points != 1 {
-		t.Errorf("got %+v, want only the point for the diagnosis", v)
+	if v := r.Verdict(); !v.Complete || v.Points != 0 || !strings.Contains(v.Steps[0].Seen, unrepairedDiagnosis) {
+		t.Errorf("got %+v, want nothing for a correct diagnosis without a repair", v)
 	}
 }

@@ -90,7 +90,7 @@ func (g *Grader) noteDamage() {
 	if st.unmet == nil {
 		st.unmet, st.givenSteps, st.givenRules = map[*step]string{}, map[*step]bool{}, g.ruleViolations()
 		if g.isAudited() {
-			st.givenDamage = g.damage()
+			st.givenDamage = g.findDamage()
 		}
 	}
 	if g.ended && st.endMicros == 0 {

@@ -15,7 +15,7 @@ steps:
     until: fallen and not up(fallen) and survivors
     hints:
       - "`lab status` shows each member's role. In the diagram, the leader is the hexagon."
-      - "`lab kill leader` kills the current leader. To try again, run `lab start all` or `lab resume all` first."
+      - "`lab kill leader` kills the current leader. If you took down a follower, run `lab start all` first."
     explain: A killed process cannot notify its peers. The followers only notice that its heartbeats have stopped.
     final: false
 

@@ -35,7 +35,8 @@ func TestDeeds(t *testing.T) {
 	h.ask(2, event.Event{Method: "Txn", Member: "m1", Ops: []event.Op{
 		{Op: "compare", Key: "a"}, {Op: "put", Key: "a", Value: "yes"}, {Op: "put", Key: "b", Value: "no", Else: true},
 	}}, event.Event{OK: true, Granted: true})
-	h.ask(3, event.Event{Method: "Range", Key: "a", End: "c", Member: "m3"}, event.Event{OK: true})
+	h.ask(3, event.Event{Method: "Range", Key: "a", End: "c", Member: "m3"},
+		event.Event{OK: true, Ops: []event.Op{{Op: "get", Key: "a", End: "b"}}})
 	h.ask(4, event.Event{Method: "Range", Key: "health", Member: "m3"}, event.Event{OK: true})
 	h.expectAll(t, map[string]bool{
 		`failed("put", "a") == 1 and failed("put", "a", m2) == 1 and not failed("put", "a", m1)`: true,
@@ -55,6 +56,35 @@ func TestDeeds(t *testing.T) {
 	h.ask(5, event.Event{Method: "Put", Key: "c"}, event.Event{Unknown: true})
 	h.ask(6, event.Event{Method: "Put", Key: "c"}, event.Event{OK: true})
 	h.expectAll(t, map[string]bool{`retried("c") == 1`: true})
+}
+
+func TestAReadCountsOnlyIfItReturnsTheValue(t *testing.T) {
+	returned := func(first, last string) []event.Op { return []event.Op{{Op: "get", Key: first, End: last}} }
+	for _, test := range []struct {
+		name    string
+		request event.Event
+		reply   []event.Op
+		want    bool
+	}{
+		{"the key", event.Event{Key: "k2"}, returned("k2", "k2"), true},
+		{"a prefix", event.Event{Key: "k", End: "l"}, returned("k1", "k3"), true},
+		{"an absent key", event.Event{Key: "k2"}, nil, false},
+		{"only keys", event.Event{Key: "k2", What: "keys-only"}, returned("k2", "k2"), false},
+		{"a limit that ends before it", event.Event{Key: "k", End: "l"}, returned("k1", "k1"), false},
+		{"a revision before it existed", event.Event{Key: "k", End: "l", Rev: 4}, returned("k1", "k3"), false},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			h := newHistory(3)
+			h.emit(event.Event{Type: event.KV, Rev: 5, Ops: []event.Op{{Op: "put", Key: "k2", Value: "v", Create: 5, Version: 1}}})
+			test.request.Method = "Range"
+			h.ask(1, test.request, event.Event{OK: true, Ops: test.reply})
+			h.expectAll(t, map[string]bool{
+				`succeeded("get", "k2") > 0`:                 test.want,
+				`any([r.found for r in asked("get", "k2")])`: test.want,
+				`any([r.done for r in asked("get", "k2")])`:  true,
+			})
+		})
+	}
 }
 
 // TestStates: what is the case, however it came to be.

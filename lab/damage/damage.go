@@ -44,7 +44,7 @@ type Description struct {
 // Kinds lists every kind, in the order in which exceptions are shown.
 var Kinds = []Description{
 	{
-		Kind: Member, OfMembers: true, Permission: "may be down or removed",
+		Kind: Member, OfMembers: true, Permission: "may be down",
 		Meaning: "A member is down, or has never joined. The exception also lets it be removed.",
 	},
 	{
@@ -77,7 +77,7 @@ var Kinds = []Description{
 	},
 	{
 		Kind: Clock, Permission: "may have a wrong clock",
-		Meaning: "The clock of a machine is wrong by more than a second.",
+		Meaning: "The clock of a machine is wrong by more than two seconds.",
 	},
 	{
 		Kind: ControlPlane, Permission: "may have a broken control plane",

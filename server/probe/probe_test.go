@@ -10,6 +10,8 @@ import (
 
 	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/lab/damage"
+	"quorumlab/lab/recording"
 	"quorumlab/server/judge"
 	"quorumlab/server/play"
 )
@@ -115,7 +117,6 @@ func TestSurprises(t *testing.T) {
 		expect Expect
 		script string // the smallest that shows it
 	}{
-		{"a grader that does not care for the fault", judgeOf{wants: "Jane"}, Fails, "etcdctl put name Jane\n"},
 		{"a grader that knows one form", judgeOf{wants: "put name Jane", refuses: "txn"}, Passes, "lab status\nlab kill m1\nprintf '\\nput name Jane\\n\\n\\n' | timeout 5 etcdctl txn\n"},
 	} {
 		found := map[string]bool{}
@@ -131,6 +132,47 @@ func TestSurprises(t *testing.T) {
 		if !found[test.script] {
 			t.Errorf("%s: found %v", test.name, found)
 		}
+	}
+}
+
+// blind passes every attempt. Its line that asks whether damage remains waits forever if the answer is yes.
+type blind struct{ remains bool }
+
+func (b blind) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
+	lines := strings.Split(strings.TrimSpace(a.Script), "\n")
+	if last := lines[len(lines)-1]; b.remains && strings.HasSuffix(last, "&& read") {
+		return nil, &play.Stuck{Line: last}
+	}
+	return &play.Outcome{Verdict: &judge.Verdict{Verdict: grader.Verdict{Passed: true}}}, nil
+}
+
+func TestDamageIsASurpriseOnlyIfItRemains(t *testing.T) {
+	e := &exercises.Exercise{ID: "x", Solution: "lab kill m1\nlab status\nlab start m1\n", World: recording.World{Members: 3}}
+	e.Variants = []*exercises.Exercise{e}
+	for _, remains := range []bool{true, false} {
+		for _, a := range Sabotage(e, 1) {
+			if s, err := (Prober{Executor: blind{remains}}).Try(t.Context(), a); err != nil || (s != nil) != remains || a.Harmless == remains {
+				t.Errorf("%v, remains %t: got %v, %v", a.Changes, remains, s, err)
+			}
+		}
+	}
+}
+
+func TestDamageFollowsEachActionUnlessItIsAllowed(t *testing.T) {
+	e := &exercises.Exercise{ID: "x", Solution: "lab kill m1\nlab status\nlab start m1\n", World: recording.World{Members: 3}}
+	e.Variants = []*exercises.Exercise{e}
+	names := func() (all string) {
+		for _, a := range Sabotage(e, 1) {
+			all += a.Changes[0] + "\n"
+		}
+		return all
+	}
+	if got := names(); !strings.Contains(got, "a full disk at the end") || strings.Count(got, " after ") != 1 || !strings.Contains(got, `after "lab kill m1"`) {
+		t.Errorf("got:\n%s", got)
+	}
+	e.Spec.Allow.Broken = []grader.Exception{{Kind: damage.Disk}}
+	if got := names(); strings.Contains(got, "a full disk") {
+		t.Errorf("it tries what is allowed:\n%s", got)
 	}
 }
 

@@ -58,6 +58,10 @@ test("a check result becomes outdated after a command or a step", () => {
   assert.equal(after(rebooting, { t: 9, type: "check", what: "requested", why: "Y" }).lastCheck?.why, "Y");
 });
 
+test("a check that waits for the audit has no result yet", () => {
+  assert.equal(after({ t: 3, type: "check", what: "requested", state: "auditing" }).lastCheck, null);
+});
+
 const typed: Event = { t: 1, type: "command", session: 1 };
 const said = (t: number, what: "rule" | "step", text: string): Event => ({
   t,

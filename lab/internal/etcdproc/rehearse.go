@@ -96,6 +96,9 @@ func keepsListening(s *service, running *member.Member) error {
 	now, next := running.Inspect(), s.listenURLs()
 	for _, url := range slices.Concat(now.PeerURLs(), now.ClientURLs()) {
 		ip, port := member.BindAddress(url)
+		if ip != "0.0.0.0" && !s.node.Machine.HasAddress(ip) { // nobody can be using it
+			continue
+		}
 		replaces := func(other string) bool {
 			otherIP, otherPort := member.BindAddress(other)
 			sameAddress := otherIP == ip || otherIP == "0.0.0.0" || ip == "0.0.0.0" && otherIP == s.node.Machine.Address()

@@ -123,6 +123,9 @@ func (a *audit) add(kind damage.Kind, subject string, causes []cause, machines .
 func (a *audit) checkMembers() {
 	for _, one := range a.seats {
 		a.add(damage.Member, "", one.absent, one.name)
+		if one.absent != nil && one.node != nil && one.node.Last != nil && len(a.seats) > 1 {
+			a.add(damage.Peers, "", unservedPeerURL(one), one.name)
+		}
 	}
 	// A voter may be replaced by one on another machine.
 	missing := len(a.Auditor.voters) - a.survey.voters
@@ -139,6 +142,21 @@ func (a *audit) checkMembers() {
 		}
 		a.add(damage.Removed, "", []cause{gone}, name)
 	}
+}
+
+// unservedPeerURL reports a member that is down, and that its peers could not dial after a start like its last one.
+func unservedPeerURL(one *seat) []cause {
+	serves := func(url string) bool {
+		listening := parseAddress(url)
+		return listening.scheme == one.peerURL.scheme && listening.port == one.peerURL.port
+	}
+	if slices.ContainsFunc(one.node.Last.Inspect().PeerURLs(), serves) {
+		return nil
+	}
+	return []cause{{
+		kind: "peer-url", evidence: evidence{member: one.name},
+		clause: fmt.Sprintf("The peer URL of %s {is} %s, where it did not listen when it last ran", one.name, one.peerURL),
+	}}
 }
 
 func (a *audit) checkStorage() {
@@ -250,9 +268,12 @@ func (a *audit) untrustedServer(one *seat) []cause {
 	return a.verify(served, server, party{machine: a.home, name: "a client"}, config.ClientCAs, x509.ExtKeyUsageServerAuth)
 }
 
+// clockTolerance lets a learner set a clock by hand, from a time in whole seconds.
+const clockTolerance = 2 * time.Second
+
 func (a *audit) checkClocks() {
 	for _, m := range a.Fleet.All() {
-		if m.Powered() && m.Host.ClockOffset().Abs() > time.Second {
+		if m.Powered() && m.Host.ClockOffset().Abs() > clockTolerance {
 			a.add(damage.Clock, "", []cause{a.wrongClock(m.Name())}, m.Name())
 		}
 	}

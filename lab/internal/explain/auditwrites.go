@@ -49,7 +49,8 @@ func (a *Auditor) TryWrites() (result func() (failed []damage.Finding, done bool
 	}
 }
 
-// writable returns the members to write through. There are none if a disk is full, because that member would exit.
+// writable returns the members to write through. There are none if a disk is full, because that member would exit. The
+// exercise has allowed whatever is slow, so a slow member is tried only if no other is left.
 func (a *audit) writable() (through []*seat) {
 	leader := a.leader()
 	if leader == nil {
@@ -62,6 +63,12 @@ func (a *audit) writable() (through []*seat) {
 		if !one.learner && one.node.Process.Joined() && a.between(leader, one) == nil {
 			through = append(through, one)
 		}
+	}
+	quick := slices.DeleteFunc(slices.Clone(through), func(one *seat) bool {
+		return a.slowDisk(one.node) != nil || a.wire(leader, one).slow != nil
+	})
+	if len(quick) > 0 {
+		return quick
 	}
 	return through
 }

@@ -59,9 +59,6 @@ var waysBack = map[string]string{
 	"never-started": "Start MACHINE, or remove it with `etcdctl member remove`.",
 	"starting":      "Wait for it to join, or read its log.",
 	"peer-url":      "Correct the URL with `etcdctl member update`, or listen on it.",
-	"data-lost":     "Remove MACHINE from the cluster, and add it again with an empty data directory.",
-	"wal-corrupt":   "Remove MACHINE from the cluster, and add it again with an empty data directory.",
-	"corrupt":       "Remove MACHINE from the cluster, and add it again with an empty data directory.",
 	"disk-slow":     "Run `lab disk MACHINE ok`.",
 	"disk-busy":     "Stop that process.",
 	"alarm":         "Remove its cause, and run `etcdctl alarm disarm`.",
@@ -78,6 +75,8 @@ var waysBack = map[string]string{
 func (a *audit) wayBack(c cause) string {
 	host := c.evidence.member
 	hasOS := a.Fleet.Named(host) != nil
+	needsData := slices.Contains([]string{"data-lost", "wal-corrupt", "corrupt"}, c.kind) ||
+		c.kind == "cannot-start" && strings.Contains(c.clause, "write-ahead log")
 	switch isDown := c.kind == "stopped" || c.kind == "killed" || c.kind == "crashed"; {
 	case isDown && !hasOS:
 		return fmt.Sprintf("Run `lab start %s`.", host)
@@ -109,8 +108,10 @@ func (a *audit) wayBack(c cause) string {
 		return fmt.Sprintf("Run `systemctl enable %s` there.", c.subject)
 	case c.kind == "cannot-start" && strings.Contains(c.clause, "by hand"):
 		return "Run it from an enabled service."
-	case c.kind == "cannot-start" && strings.Contains(c.clause, "write-ahead log"):
-		return strings.ReplaceAll(waysBack["data-lost"], "MACHINE", host)
+	case needsData && len(a.seats) == 1:
+		return "Put its data back, or restore a snapshot."
+	case needsData:
+		return fmt.Sprintf("Remove %s from the cluster, and add it again with an empty data directory.", host)
 	case c.kind == "cannot-start" && strings.Contains(c.clause, "no such file"):
 		return "Put the file back, from a copy or by creating it again."
 	case waysBack[c.kind] != "":

@@ -12,6 +12,8 @@ import (
 
 // expectPeerURLs is `expect_peer_urls`. It fails the check if a running member does not listen on the scheme and port of
 // its peer URL. Such a member looks healthy, because it dials its peers, but none of them can dial it.
+//
+// The audit has replaced it. It remains for the exercises that workshops have stored, whose checks call it.
 func (r *run) expectPeerURLs(*shell.Process) int {
 	problem := peerURLProblem(r.cluster.Members())
 	r.watch(func() bool { return peerURLProblem(r.cluster.Members()) != problem })

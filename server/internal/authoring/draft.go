@@ -33,7 +33,6 @@ type Draft struct {
 	start, fault, solution []action
 	states                 proposer
 	goals                  []goal
-	health                 []clause // see withHealth
 	allow                  grader.Allow
 }
 
@@ -178,19 +177,9 @@ func (c *command) String() string {
 	return "`" + readable.Text(line) + "`"
 }
 
-// withHealth returns the goals, of which the first also keeps the cluster healthy. A step must be false at the start.
-func (d *Draft) withHealth() []goal {
-	goals := slices.Clone(d.goals)
-	if len(goals) > 0 && len(d.health) > 0 {
-		goals[0].title += ", and keep the rest working"
-		goals[0].clauses = slices.Concat(goals[0].clauses, d.health)
-	}
-	return goals
-}
-
 // Goals returns the requirements of the task.
 func (d *Draft) Goals() (sentences []string) {
-	for _, g := range d.withHealth() {
+	for _, g := range d.goals {
 		for _, c := range g.clauses {
 			sentences = append(sentences, c.task)
 		}

@@ -58,7 +58,6 @@ type stepField struct {
 	ID, Title    string
 	Until, Check string `yaml:",omitempty"`
 	Hold         string
-	Final        bool
 }
 
 func clusterOf(w recording.World) clusterField {
@@ -96,7 +95,7 @@ func unless[T comparable](value, usual T) (none T) {
 }
 
 func (d *Draft) steps() (steps []stepField) {
-	goals := d.withHealth()
+	goals := d.goals
 	if len(goals) == 0 {
 		unwritten := clause{until: `unmet("this step has no condition yet")`}
 		goals = []goal{{id: "repaired", title: "Repair the cluster", clauses: []clause{unwritten}}}
@@ -114,7 +113,7 @@ func (d *Draft) steps() (steps []stepField) {
 			}
 		}
 		// The hold keeps a process in a crash loop from passing.
-		steps = append(steps, stepField{g.id, g.title, strings.Join(clauses, " and\n"), g.check, "5s", true})
+		steps = append(steps, stepField{g.id, g.title, strings.Join(clauses, " and\n"), g.check, "5s"})
 	}
 	return steps
 }

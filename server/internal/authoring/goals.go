@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
@@ -96,12 +95,12 @@ type proposer struct {
 	unchecked           []string // keys that the repair writes, and whose name or value no goal states
 }
 
-// goals also returns what was true of the cluster's health at the mark, and must still be true at the end.
-func (p *proposer) goals(world recording.World) (goals []goal, health []clause) {
-	health = slices.DeleteFunc(p.health(), func(c clause) bool { return !p.end.holds(c.until) })
+// goals returns what the repair achieves. The audit protects what already worked at the mark.
+func (p *proposer) goals(world recording.World) (goals []goal) {
+	health := slices.DeleteFunc(p.health(), func(c clause) bool { return !p.end.holds(c.until) })
 	etcd := goal{id: "etcd", title: "Bring etcd back to health"}
 	if len(p.repaired(health)) > 0 {
-		etcd.clauses, health = health, nil // all of them, or removing a broken member would be a repair
+		etcd.clauses = health // all of them, or removing a broken member would be a repair
 	}
 	recovered, written, _ := p.data(world)
 	goals = []goal{
@@ -111,27 +110,7 @@ func (p *proposer) goals(world recording.World) (goals []goal, health []clause) 
 		{id: "services", title: "Bring the services back", clauses: p.repaired(p.services())},
 		{id: "workloads", title: "Get the nodes and workloads ready", clauses: p.repaired(p.workloads())},
 	}
-	return slices.DeleteFunc(goals, goal.empty), append(health, p.keptRunning()...)
-}
-
-// keptRunning requires the services that the failure did not stop.
-func (p *proposer) keptRunning() []clause {
-	var conditions, processes, machines []string
-	for _, e := range p.end.all(event.Process) {
-		up := fmt.Sprintf("process(%q, %q).up", e.Member, e.What)
-		if e.What != "etcd" && p.mark.holds(up) && p.end.holds(up) {
-			conditions, processes, machines = append(conditions, up), append(processes, e.What), append(machines, e.Member)
-		}
-	}
-	if len(conditions) == 0 {
-		return nil
-	}
-	list := func(names []string) string { // a task must mention each name that is graded
-		return "`" + strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), "`, `") + "`"
-	}
-	task := fmt.Sprintf("Components that were running at the start must still run (%s; on %s).",
-		list(processes), list(machines))
-	return []clause{{strings.Join(conditions, " and\n"), task}}
+	return slices.DeleteFunc(goals, goal.empty)
 }
 
 // newKeyGoals is for a run without other goals. Next to another repair, a new key is probably a test of it.

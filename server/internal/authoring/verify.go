@@ -51,7 +51,7 @@ type trial struct {
 // members.
 func (v Verifier) Verify(ctx context.Context, d *Draft) (problems []string, err error) {
 	d.states.restored = v.restoredObjects(ctx, d)
-	d.goals, d.health = d.states.goals(d.world)
+	d.goals = d.states.goals(d.world)
 	d.goals = append(d.goals, d.checkGoals()...)
 	return v.verifyGoals(ctx, d)
 }

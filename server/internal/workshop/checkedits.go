@@ -19,7 +19,7 @@ type CheckEdit struct {
 
 // commonCommands are those that an edit may add to a check. Only a lab knows all commands, and during an exam there is
 // no run whose regrade would reveal a misspelled one.
-var commonCommands = strings.Fields(`expect expect_peer_urls fail etcdctl etcdutl kubectl systemctl crictl journalctl ssh openssl
+var commonCommands = strings.Fields(`expect fail etcdctl etcdutl kubectl systemctl crictl journalctl ssh openssl
 	anonymous_urls from_yaml longest_wait next_runs written_by apiserver_members apiserver_prefix
 	: [ test true false exit return break continue set read echo printf
 	awk base64 cat cut diff find grep head jq ls sed sort stat tail tr uniq wc`)

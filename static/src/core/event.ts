@@ -277,6 +277,8 @@ export interface ReplyEvent extends Base<"reply"> {
   readonly unknown?: boolean;
   /** Of a transaction: its comparisons held. */
   readonly granted?: boolean;
+  /** For each read that returned keys: the first, and in `end` the last. */
+  readonly ops?: readonly { readonly op: "get"; readonly key: string; readonly end?: string }[];
   /** Of a read. */
   readonly value?: string;
   readonly rev?: number;
@@ -649,7 +651,7 @@ export interface FeedbackEvent extends Base<"feedback"> {
 /** The final check starts or stops waiting, or the grader responds to a `check` input. */
 export interface CheckEvent extends Base<"check"> {
   readonly what: "final" | "requested";
-  readonly state?: "waiting";
+  readonly state?: "waiting" | "auditing";
   readonly ok?: boolean;
   /** The unmet requirements, one per line. */
   readonly text?: string;

@@ -33,7 +33,6 @@ func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 	e := &exercises.Exercise{ID: "x", Solution: "lab kill m1\nlab heal\n"}
 	e.Variants = []*exercises.Exercise{e}
 	for required, want := range map[requiredText]string{
-		"lab heal": "  omitted: lab kill m1\n",
 		"lab wipe": "the solution of x fails with seed 1: all steps pass, but the exercise fails",
 		"hang":     (&play.Stuck{Line: "lab heal"}).Error(),
 		"fi":       "ends in the middle of a command; look for an unclosed quote, block or here-document",

@@ -77,6 +77,9 @@ export const exercise: Handlers = {
       }
       return;
     }
+    if (event.state === "auditing") {
+      return; // the answer follows the audit's writes
+    }
     const unmet = lines(event.text);
     const details = event.state === "waiting" ? { rebooting: true } : event.why ? { why: event.why } : {};
     outdateViolations(state, (old) => !unmet.join(" ").includes(old.text.replaceAll("\n", " ")));

@@ -61,8 +61,8 @@ export class Checklist {
     });
     lab.onNews((event, { exercise: run }) => {
       if (event.type === "check" && event.what === "requested") {
-        if (this.checking && event.state === "waiting") {
-          queueMicrotask(() => lab.play()); // a paused simulation would never finish the reboot
+        if (this.checking && event.state !== undefined) {
+          queueMicrotask(() => lab.play()); // a paused simulation would never finish the reboot or the audit
         }
         this.checking = false;
       }

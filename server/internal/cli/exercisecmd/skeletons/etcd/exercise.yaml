@@ -8,9 +8,10 @@ start: |
   etcdctl put city Oslo
   etcdctl put name John
 
-# Keys that exist at the start must stay unchanged, except for these.
+# At the end, the keys must be unchanged and nothing may be broken, except for these.
 allow:
   change: [name]
+  broken: {member: 1}
 
 # Steps pass in order. /reference/conditions/ lists what until and when can test.
 steps:
@@ -26,7 +27,6 @@ steps:
   - id: survived
     title: Take one member down, and leave the cluster with a leader
     until: count([not m.up for m in members]) == 1 and leader
-    final: true
     points: 2
 
 # No step passes while one of these is true.
