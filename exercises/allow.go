@@ -33,14 +33,22 @@ func (y *yamlReader) broken() value {
 	for _, kind := range damage.Kinds {
 		fields = append(fields, field{string(kind.Kind), false, kind.Meaning, y.exception(kind)})
 	}
-	return value{fieldsForm(fields), func(n *yaml.Node) { y.fields(n, "broken", fields) }}
+	return value{fieldsForm(fields), func(n *yaml.Node) {
+		if n.Kind != yaml.MappingNode {
+			y.mistake(n, "broken: expected kinds of damage with their machines, such as {member: 1} or {member: m3}")
+			return
+		}
+		y.fields(n, "broken", fields)
+	}}
 }
 
 // exception reads which machines may have one kind of damage.
 func (y *yamlReader) exception(kind damage.Description) value {
 	form := anyOf(numberForm(1, 0), oneOrMore(textForm))
+	form.name = "count, names or all"
 	if kind.OfCluster {
 		form = oneOf([]string{everyMachine})
+		form.name = everyMachine
 	}
 	return value{form, func(n *yaml.Node) {
 		e := grader.Exception{Kind: kind.Kind}
@@ -53,19 +61,25 @@ func (y *yamlReader) exception(kind damage.Description) value {
 			y.number(&e.Count, 1, 0).read(n)
 		case n.Kind == yaml.SequenceNode && len(n.Content) == 0:
 			y.mistake(n, "%s: expected a number, the names of machines, or %s", kind.Kind, everyMachine)
-		case n.Kind == yaml.SequenceNode:
-			y.texts(&e.Machines).read(n)
-			y.excused = append(y.excused, n.Content...)
 		default:
 			y.texts(&e.Machines).read(n)
-			y.excused = append(y.excused, n)
 		}
+		y.excused = append(y.excused, locatedException{e, n})
 		allow := &y.reader.exercise.Spec.Allow
 		allow.Broken = append(allow.Broken, e)
 	}}
 }
 
-// checkExcused refuses a name that could never match, once the cluster is known.
+// locatedException is an exception with its value in the file.
+type locatedException struct {
+	grader.Exception
+	node *yaml.Node
+}
+
+// needTopology are the kinds of damage that a cluster without machines cannot have.
+var needTopology = []damage.Kind{damage.Clock, damage.ControlPlane, damage.Kubelet, damage.LoadBalancer}
+
+// checkExcused refuses an exception that does not fit the cluster, once that is known. The task panel would show it.
 func (y *yamlReader) checkExcused() {
 	world := y.reader.exercise.World
 	names := world.MachineNames()
@@ -75,9 +89,17 @@ func (y *yamlReader) checkExcused() {
 			names = append(names, world.Machine(i).Name)
 		}
 	}
-	for _, n := range y.excused {
-		if len(names) > 0 && !slices.Contains(names, n.Value) {
-			y.mistake(n, "expected a number, %s, or machines among %s, not %q", everyMachine, strings.Join(names, ", "), n.Value)
+	for _, e := range y.excused {
+		unknown := slices.IndexFunc(e.Machines, func(name string) bool { return !slices.Contains(names, name) })
+		switch {
+		case len(names) == 0: // the cluster has an error of its own
+		case !world.HasComputers() && slices.Contains(needTopology, e.Kind):
+			y.mistake(e.node, "%s: only a cluster with a topology can have this damage", e.Kind)
+		case e.Count > len(names):
+			y.mistake(e.node, "%s: the cluster has only %d machines", e.Kind, len(names))
+		case unknown >= 0:
+			y.mistake(e.node, "%s: expected a number, %s, or machines among %s, not %q",
+				e.Kind, everyMachine, strings.Join(names, ", "), e.Machines[unknown])
 		}
 	}
 }

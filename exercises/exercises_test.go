@@ -127,9 +127,9 @@ func TestAnExerciseChoosesItsEtcd(t *testing.T) {
 func TestLoad(t *testing.T) {
 	e := load(t, folder(nil))
 	want := `{"id":"some-exercise","never":[{"costs":1,"say":"No.","when":"quorum_lost"}],"par":{"commands":3,"unavailableMs":2500},"start":"etcdctl put name John","steps":[` +
-		`{"hints":["Look."],"holdMicros":5000000,"id":"down","points":1,"title":"It is down","until":"not up(first.leader)"},` +
-		`{"hints":["One","Two"],"id":"write","points":2,"title":"It is written","until":"leader and committed(\"name\") == \"Jane\"","withinMicros":60000000}],` +
-		`"title":"Kill it","world":{"latencyMicros":20000,"members":3}}`
+		`{"final":true,"hints":["Look."],"holdMicros":5000000,"id":"down","points":1,"title":"It is down","until":"not up(first.leader)"},` +
+		`{"final":true,"hints":["One","Two"],"id":"write","points":2,"title":"It is written","until":"leader and committed(\"name\") == \"Jane\"","withinMicros":60000000}],` +
+		`"title":"Kill it","version":3,"world":{"latencyMicros":20000,"members":3}}`
 	if string(e.JSON) != want {
 		t.Errorf("got  %s\nwant %s", e.JSON, want)
 	}

@@ -2,6 +2,8 @@ package exercises
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"go.yaml.in/yaml/v4"
 	"mvdan.cc/sh/v3/syntax"
@@ -15,7 +17,9 @@ import (
 // version reads the format of the file, which changes nothing while there is only one.
 func (y *yamlReader) version() value {
 	const only = 2
-	return value{numberForm(only, only), func(n *yaml.Node) {
+	form := numberForm(only, only)
+	form.name = "2"
+	return value{form, func(n *yaml.Node) {
 		if v, ok := courseyaml.Int(n); !ok || v != only {
 			y.mistake(n, "version: remove this line, because every exercise is graded in the same way")
 		}
@@ -87,20 +91,28 @@ func (y *yamlReader) describesState(until string) bool {
 
 // laterStep reads the ID of a step that has not been read yet.
 func (y *yamlReader) laterStep(into *string) value {
-	id := y.id(into)
-	return value{id.form, func(n *yaml.Node) {
-		if id.read(n); y.reader.exercise.Spec.StepIndex(*into) >= 0 {
-			y.mistake(n, "holds_until: %s is an earlier step; name a later one", *into)
-		}
-		y.holdsUntil = append(y.holdsUntil, n)
+	return value{idForm, func(n *yaml.Node) {
+		*into = n.Value
+		y.holdsUntil = append(y.holdsUntil, reference{n, len(y.reader.exercise.Spec.Steps)})
 	}}
 }
 
+// reference is a value of holds_until, with the index of its own step.
+type reference struct {
+	node *yaml.Node
+	from int
+}
+
 func (y *yamlReader) checkHoldsUntil() {
-	spec := &y.reader.exercise.Spec
-	for _, n := range y.holdsUntil {
-		if i := spec.StepIndex(n.Value); i < 0 || spec.Steps[i].HoldsUntil == n.Value {
-			y.mistake(n, "holds_until: no later step has the ID %s", n.Value)
+	for _, r := range y.holdsUntil {
+		var later []string
+		for _, step := range y.reader.exercise.Spec.Steps[r.from+1:] {
+			later = append(later, step.ID)
+		}
+		if later == nil {
+			y.mistake(r.node, "holds_until: no step follows this one; remove the line, and the step must hold at the end")
+		} else if !slices.Contains(later, r.node.Value) {
+			y.mistake(r.node, "holds_until: expected the ID of one later step: %s", strings.Join(later, ", "))
 		}
 	}
 }

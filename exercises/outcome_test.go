@@ -69,7 +69,11 @@ func TestErrorsNameTheirCause(t *testing.T) {
 		{"a switch for a count", "level: 2", "level: 2\nallow: {broken: {member: true}}", "expected a number, all"},
 		{"no machines", "level: 2", "level: 2\nallow: {broken: {member: 0}}", "at least 1"},
 		{"a count of alarms", "level: 2", "level: 2\nallow: {broken: {alarm: 1}}", "alarm: expected all"},
-		{"holds until nothing", "within: 1m", "holds_until: nowhere", ":17:18: holds_until: no later step"},
+		{"holds until nothing", "within: 1m", "holds_until: nowhere", ":17:18: holds_until: no step follows"},
+		{"holds until a typo", "hold: 5s", "holds_until: [wirte]", "expected the ID of one later step: write"},
+		{"a kind without machines", "level: 2", "level: 2\nallow: {broken: member}", "such as {member: 1}"},
+		{"too many machines", "level: 2", "level: 2\nallow: {broken: {member: 7}}", "only 3 machines"},
+		{"a kubelet without a topology", "level: 2", "level: 2\nallow: {broken: {kubelet: 1}}", "only a cluster with a topology"},
 		{"final and holds_until", "within: 1m", "final: true\n    holds_until: x", "remove final or holds_until"},
 	} {
 		t.Run(test.name, func(t *testing.T) {

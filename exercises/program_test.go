@@ -47,7 +47,6 @@ func TestProgramErrors(t *testing.T) {
 	for want, files := range map[string]fstest.MapFS{
 		"own/exercise.yaml:7:11: scenario: requires `kind: program`": programFolder("kind: program\n", ""),
 		"own/exercise.yaml:2:7: a programming exercise requires a":   programFolder("scenario: sleep 1\n", ""),
-		"own/exercise.yaml:1:7: a programming exercise requires a":   programFolder("version: 2\n", ""),
 		"own/exercise.yaml:8: shell syntax":                          programFolder("sleep 1", "sleep (1"),
 		"own/exercise.yaml:7:28: tls: not available":                 programFolder("3}", "3, tls: true}"),
 		"own/exercise.yaml:13:11: hold: not available":               programFolder("> 1\n", "> 1\n    hold: 1s\n"),

@@ -28,8 +28,8 @@ type yamlReader struct {
 	hints []*yaml.Node // those of all steps
 
 	brought    []*yaml.Node // one for each of Spec.Files
-	holdsUntil []*yaml.Node // one for each step that has that field
-	excused    []*yaml.Node // the machines that `allow.broken` names
+	holdsUntil []reference
+	excused    []locatedException
 }
 
 func (r *reader) readYAML(text []byte) {
@@ -412,7 +412,7 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 			"Whether the step must still hold at the end. Defaults to true, unless the step has while or holds_until, or " +
 				"its condition only counts requests and faults.",
 			y.boolean(&step.Final)},
-		{"holds_until", false, "The ID of a later step, which passes only if this one still holds. After that, it may be undone.",
+		{"holds_until", false, "The ID of a later step, which passes only if this one still holds. Name the last step that needs it, not the one that undoes it.",
 			y.laterStep(&step.HoldsUntil)},
 		{"reboot", false,
 			"The machines that the step asks the learner to reboot. If nothing else remains at a check, the lab reboots them.",

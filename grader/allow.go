@@ -28,7 +28,7 @@ func (a Allow) skipsAudit() bool {
 }
 
 // Unexcused returns the findings that no exception covers. An exception with a count covers the machines of the first
-// findings, so its place goes to a member that is down before one that is only slow.
+// findings, so it goes to the member that the task took down, and not to one that a later mistake did.
 func (a Allow) Unexcused(found []damage.Finding) (left []damage.Finding) {
 	covered := make([][]string, len(a.Broken))
 	for i, e := range a.Broken {

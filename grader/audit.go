@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"fmt"
 	"slices"
 
 	"quorumlab/lab/damage"
@@ -32,7 +33,7 @@ const (
 
 // auditState is what the grader remembers between two audits.
 type auditState struct {
-	// exempt was broken in the baseline, and its machine has not been seen whole since.
+	// exempt was broken in the baseline, and its machine has had damage at every look since.
 	exempt []damage.Finding
 	// reported is the result of the latest audit, until the learner changes something.
 	reported []damage.Finding
@@ -64,7 +65,7 @@ func (g *Grader) NoteBaseline() {
 }
 
 func (g *Grader) isAudited() bool {
-	return g.auditor != nil && !g.spec.IsProgram() && !g.spec.Allow.skipsAudit()
+	return g.auditor != nil && !g.spec.IsProgram() && !g.spec.allowed().skipsAudit()
 }
 
 // noteRepairs ends the exemption of what has been repaired, so that it cannot be broken again for free.
@@ -100,7 +101,7 @@ func (g *Grader) audit(now int64) (found []damage.Finding, done bool) {
 	if a.seenMicros == 0 || now >= a.seenMicros+auditReuseMicros {
 		a.seen, a.seenMicros = g.findDamage(), now
 	}
-	if found = g.spec.Allow.Unexcused(a.seen); len(found) > 0 {
+	if found = g.spec.allowed().Unexcused(a.seen); len(found) > 0 {
 		a.wroteMicros = 0
 	} else if a.wroteMicros == 0 || len(a.failed) > 0 && now >= a.wroteMicros+pollMicros {
 		a.writes = g.auditor.TryWrites()
@@ -132,19 +133,33 @@ func (g *Grader) awaitsWrites(now int64) bool {
 	}
 	failed, done := a.writes()
 	if done {
-		a.writes, a.failed, a.wroteMicros = nil, g.spec.Allow.Unexcused(failed), now
+		a.writes, a.failed, a.wroteMicros = nil, g.spec.allowed().Unexcused(failed), now
 		g.judged, g.final.retryMicros = false, 0
 	}
 	return !done
 }
 
-// traceAudit tells an author what `allow` would have to list.
+// traceAudit tells an author what `allow` would have to list: the findings, and the allowed damage of their kinds.
 func (g *Grader) traceAudit(found []damage.Finding) {
 	if g.trace == nil {
 		return
 	}
-	for _, f := range found {
-		g.trace(event.Event{Type: event.Script, What: "broken", Key: string(f.Kind), Members: f.Machines})
+	for _, f := range slices.Concat(g.auditing.seen, found) {
+		if slices.ContainsFunc(found, func(other damage.Finding) bool { return other.Kind == f.Kind }) {
+			g.trace(event.Event{Type: event.Script, What: "broken", Key: string(f.Kind), Members: f.Machines})
+		}
+	}
+}
+
+// firstDamage describes the most basic of some findings, because its repair often ends the others too.
+func firstDamage(found []damage.Finding) []string {
+	switch texts := describeDamage(found); len(texts) {
+	case 0, 1:
+		return texts
+	case 2:
+		return []string{texts[0] + " One more thing is broken."}
+	default:
+		return []string{fmt.Sprintf("%s %d more things are broken.", texts[0], len(texts)-1)}
 	}
 }
 

@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"encoding/json"
 	"reflect"
 	"slices"
 	"strings"
@@ -187,8 +188,12 @@ func TestStepHoldsUntilALaterOne(t *testing.T) {
 func TestStoredExercisesAreExemptFromLaterRules(t *testing.T) {
 	for version, rules := range map[string]int{"": 0, `"version":2,`: 3, `"version":3,`: 4} {
 		spec, err := Parse([]byte(`{` + version + `"id":"x","title":"X","steps":[{"id":"a","title":"A","until":"leader"}]}`))
-		if err != nil || len(spec.Rules()) != rules || spec.Allow.skipsAudit() != (rules < 4) {
-			t.Errorf("%q: got %q, %v", version, spec.Rules(), err)
+		if err != nil || len(spec.Rules()) != rules || spec.allowed().skipsAudit() != (rules < 4) {
+			t.Fatalf("%q: got %q, %v", version, spec.Rules(), err)
+		}
+		// The lab of an old run refuses a corrected copy that has a later version or field.
+		if text, _ := json.Marshal(spec); !strings.Contains(string(text), strings.TrimSuffix(version, ",")) || strings.Contains(string(text), "allow") {
+			t.Errorf("%q is written as %s", version, text)
 		}
 	}
 }

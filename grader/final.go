@@ -244,7 +244,7 @@ func (g *Grader) answerRequest(preface string) {
 	answer := event.Event{Type: event.Check, What: "requested", OK: len(lines) == 0, Text: strings.Join(lines, "\n")}
 	if g.isRestarting() && !g.done {
 		answer.State = "waiting"
-	} else if !answer.OK && g.explain != nil {
+	} else if !answer.OK && g.explain != nil && g.auditing.reported == nil { // a finding has its cause already
 		answer.Why = strings.TrimSpace(preface + cmp.Or(g.explain(g.unmet(lines)), g.futileRepairs()))
 	}
 	g.reportObstacle() // first, so that the answer is the newer of the two

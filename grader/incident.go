@@ -20,6 +20,7 @@ const (
 	stalledMicros = 4_000_000
 
 	hiddenProblem  = "the cluster responds, but the incident is not fully repaired"
+	notLasting     = "the cluster responds, but the repair would not survive a reboot"
 	escalatedEarly = "you escalated before the repair was verified"
 
 	unrepairedDiagnosis = " A diagnosis earns its point only together with the repair."
@@ -50,7 +51,7 @@ type incidentState struct {
 	recoveredMicros int64  // since when there has been no problem; 0 while there is one
 	problem         string // in full, which may reveal the cause
 	broken          string // the default rules that the last final check found broken
-	hidden          bool   // that is only damage which the learner did not cause, so it may reveal the cause
+	vague           string // replaces that in the feedback if it is only damage which may reveal the cause
 }
 
 func (g *Grader) compileIncident() error {
@@ -174,9 +175,13 @@ func (g *Grader) checkRules(now int64) bool {
 		return false
 	}
 	own := slices.DeleteFunc(slices.Clone(found), func(f damage.Finding) bool { return !f.ByLearner })
-	told := append(g.ruleViolations(), describeDamage(own)...)
-	if g.incident.hidden = len(told) == 0 && len(found) > 0; g.incident.hidden {
-		told = describeDamage(found)
+	told := append(g.ruleViolations(), firstDamage(own)...)
+	g.incident.vague = ""
+	if len(told) == 0 && len(found) > 0 {
+		told, g.incident.vague = describeDamage(found), notLasting
+		if slices.ContainsFunc(found, func(f damage.Finding) bool { return f.Kind != damage.Restart }) {
+			g.incident.vague = hiddenProblem
+		}
 	}
 	g.incident.broken = strings.Join(abridge(told), " ")
 	return true
@@ -205,8 +210,8 @@ func (g *Grader) assessRepair(now int64) (feedback, detail string) {
 	if in.broken != "" || in.escalated { // otherwise the rules, which are expensive, wait for the final check
 		g.checkRules(now)
 	}
-	if in.hidden {
-		return hiddenProblem, in.broken
+	if in.vague != "" {
+		return in.vague, in.broken
 	}
 	if broken := cmp.Or(strings.Join(g.activeNevers(), " "), in.broken); broken != "" {
 		return RuleBroken + broken, ""

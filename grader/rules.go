@@ -24,13 +24,13 @@ func (s *Spec) Rules() (rules []string) {
 	if s.IsProgram() {
 		return nil
 	}
-	if !s.Allow.skipsAudit() {
+	if !s.allowed().skipsAudit() {
 		rules = append(rules, s.auditRule())
 	}
 	if s.Incident != nil {
 		return slices.Concat(incidentRules, rules)
 	}
-	if !slices.Contains(s.Allow.Delete, "*") {
+	if !slices.Contains(s.allowed().Delete, "*") {
 		rule := "Existing keys must not be deleted, re-created or changed"
 		if s.World.HasComputers() {
 			rule = "Existing Kubernetes objects and etcd keys must not be deleted, re-created or changed"
@@ -40,10 +40,10 @@ func (s *Spec) Rules() (rules []string) {
 		}
 		rules = append(rules, rule+"."+exceptions("change", s.Allow.Change)+exceptions("change or delete", s.Allow.Delete))
 	}
-	if !s.Allow.SeparateClusters {
+	if !s.allowed().SeparateClusters {
 		rules = append(rules, "The running etcd members must form one cluster.")
 	}
-	if !s.Allow.Insecure {
+	if !s.allowed().Insecure {
 		rules = append(rules, "Authentication and TLS checks that were enabled must remain enabled.")
 	}
 	return rules
@@ -72,7 +72,7 @@ const maxViolations = 3
 // brokenRules describes the current violations of the default rules. Damage is among them only after an audit, because
 // a task may call for it on the way.
 func (g *Grader) brokenRules() []string {
-	return abridge(append(g.ruleViolations(), describeDamage(g.auditing.reported)...))
+	return append(abridge(g.ruleViolations()), firstDamage(g.auditing.reported)...)
 }
 
 // ruleViolations describes all violations of the rules about data, clusters and security.
@@ -83,7 +83,7 @@ func (g *Grader) ruleViolations() (found []string) {
 	if g.sealed.restarted {
 		return slices.Clone(g.restarts.broken)
 	}
-	allow := g.spec.Allow
+	allow := g.spec.allowed()
 	if !allow.SeparateClusters {
 		found = g.inspector.ClusterViolations()
 	}

@@ -70,7 +70,7 @@ func (s *Spec) EndMicros() int64 {
 		reboots := int64(len(s.World.MachineNames()) + 1)
 		micros += incidentPatienceMicros + reboots*(rebootPatienceMicros+rebootSteadyMicros)
 	}
-	if !s.Allow.skipsAudit() { // a write may hang before the patience begins, and again at its end
+	if !s.allowed().skipsAudit() { // a write may hang before the patience begins, and again at its end
 		micros += auditPatienceMicros + 2*writePatienceMicros
 	}
 	return micros + 2*pollMicros

@@ -32,7 +32,7 @@ type Spec struct {
 	Never    []Never `json:"never,omitempty"`
 	Par      Par     `json:"par,omitzero"`
 
-	// Version is the format. [Parse] converts earlier ones.
+	// Version is the format, which decides the default rules.
 	Version int `json:"version,omitempty"`
 	// Fault is a script that runs after Start. The default rules protect the state between the two.
 	Fault string `json:"fault,omitempty"`
@@ -137,7 +137,6 @@ func Parse(text []byte) (*Spec, error) {
 	if err := dec.Decode(&spec); err != nil {
 		return nil, fmt.Errorf("not an exercise: %w", err)
 	}
-	spec.migrate()
 	return &spec, spec.Check()
 }
 
@@ -153,7 +152,7 @@ func (s *Spec) Check() error {
 		return fmt.Errorf("id: expected lowercase words joined by hyphens, not %q", s.ID)
 	case s.Title == "":
 		return fmt.Errorf("title: expected the exercise's name")
-	case s.Version != Version:
+	case !slices.Contains(storedVersions, s.Version):
 		return fmt.Errorf("version: this lab does not support version %d", s.Version)
 	case len(s.Steps) == 0:
 		return fmt.Errorf("steps: expected at least one")

@@ -5,13 +5,19 @@ import "quorumlab/lab/damage"
 // Version is the format of the exercises that this release compiles.
 const Version = 3
 
-// migrate converts a stored exercise, such as one that a workshop was given by an earlier release. It could not declare
-// exceptions to later rules, and those might make it impossible to solve, so it is exempt from them.
-func (s *Spec) migrate() {
+// storedVersions are the formats in which a workshop or a recording can have an exercise. They are never converted,
+// because a corrected copy must still load in the lab that recorded the runs.
+var storedVersions = []int{0, 2, Version}
+
+// allowed returns the exceptions in force. An exercise in an earlier format could not declare exceptions to later
+// rules, and those might make it impossible to solve, so it is exempt from them.
+func (s *Spec) allowed() Allow {
+	allow := s.Allow
 	if s.Version == 0 { // the first format had no default rules
-		s.Version, s.Allow = 2, Allow{Delete: []string{"*"}, SeparateClusters: true, Insecure: true}
+		allow = Allow{Delete: []string{"*"}, SeparateClusters: true, Insecure: true}
 	}
-	if s.Version == 2 {
-		s.Version, s.Allow.Broken = 3, []Exception{{Kind: damage.Machine}}
+	if s.Version < 3 {
+		allow.Broken = []Exception{{Kind: damage.Machine}}
 	}
+	return allow
 }

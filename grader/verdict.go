@@ -122,7 +122,7 @@ func (s *step) report(shown bool) StepReport {
 // awaitFinalCheck withholds the last step of a run that ends between that step and the final check. Otherwise a
 // truncated recording could earn full points while it breaks a rule.
 func (v *Verdict) awaitFinalCheck() {
-	if !v.Complete && v.StopsAt() == "" {
+	if !v.Complete && len(v.Steps) > 0 && v.StopsAt() == "" {
 		last := &v.Steps[len(v.Steps)-1]
 		last.State, last.Points, last.Explain, last.Seen = Active, 0, "", "the run ended before the final check"
 	}

@@ -80,7 +80,7 @@ var importRules = []struct {
 	},
 	{
 		packages: "./server/...", mustNot: []string{"quorumlab/lab/"},
-		but: []string{"quorumlab/lab/event", "quorumlab/lab/recording", "quorumlab/lab/condition", "quorumlab/lab/scenario", "quorumlab/lab/kube/object"},
+		but: []string{"quorumlab/lab/event", "quorumlab/lab/recording", "quorumlab/lab/condition", "quorumlab/lab/damage", "quorumlab/lab/scenario", "quorumlab/lab/kube/object"},
 		why: "a server knows events and recordings; conditions come with the grader, and recordings of the real ones, with their objects, are data for both",
 	},
 }

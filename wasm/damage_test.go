@@ -45,8 +45,8 @@ func auditCase(name string, e *exercises.Exercise, script string, phrases ...str
 	}
 }
 
-// Each case also follows the way back that the feedback gives, after the audit has reported the damage.
-func TestAuditNamesTheDamageTheCommandAndTheWayBack(t *testing.T) {
+// Each case also follows the repair that the feedback gives, after the audit has reported the damage.
+func TestAuditNamesTheDamageTheCommandAndTheRepair(t *testing.T) {
 	plain, node := trivialTask(t, "{members: 3}"), trivialTask(t, "{topology: kubeadm}")
 	var cases []attemptCase
 	for _, test := range []struct {
@@ -57,6 +57,9 @@ func TestAuditNamesTheDamageTheCommandAndTheWayBack(t *testing.T) {
 		{plain, "lab firewall m2 2379 drop", "dropping traffic to port 2379", "lab firewall m2 2379 accept"},
 		{plain, "lab disk m3 slow 80ms", "80 ms for each sync", "lab disk m3 ok"},
 		{node, "systemctl disable kubelet", "kubelet on controlplane has been unable to restart", "systemctl enable kubelet"},
+		{node, "systemctl disable --now containerd", "containerd on controlplane has been stopped", "systemctl enable --now containerd"},
+		{node, "iptables -A INPUT -p tcp --dport 6443 -j DROP", "port 6443", "iptables -D INPUT -p tcp -m tcp --dport 6443 -j DROP"},
+		{node, "rm /etc/kubernetes/manifests/kube-scheduler.yaml", "no valid manifest", "kubeadm init phase control-plane scheduler"},
 		{node, "chmod 644 /etc/kubernetes/pki/sa.key", "accessible to all users", "chmod 600 /etc/kubernetes/pki/sa.key"},
 	} {
 		script := "touch /tmp/done\n" + test.command + "\n"
@@ -80,11 +83,31 @@ func TestAuditWritesThroughEachMember(t *testing.T) {
 	})
 }
 
-func TestAuditChecksThePeerURLOfAMemberThatMayBeDown(t *testing.T) {
+func TestAMemberThatMayBeDownMustBeAbleToReturn(t *testing.T) {
 	e := trivialTask(t, "{members: 3}\nallow: {broken: {member: 1}}")
 	const update = `etcdctl member update $(lab members | awk '$1 == "m3" {print $2}') --peer-urls=http://10.0.0.13:2390` + "\n"
-	const finish = "lab stop m3\ntouch /tmp/done\n"
-	checkAttempts(t, 1, []attemptCase{auditCase("right", e, finish), auditCase("wrong", e, update+finish, "10.0.0.13:2390")})
+	const stop, finish = "lab stop m3\n", "touch /tmp/done\n"
+	checkAttempts(t, 1, []attemptCase{
+		auditCase("only down", e, stop+finish),
+		auditCase("a wrong peer URL", e, update+stop+finish, "10.0.0.13:2390"),
+		auditCase("wiped", e, stop+"lab wipe m3\n"+finish, "data directory of m3"),
+		auditCase("a full disk", e, stop+"lab disk m3 full\n"+finish, "disk of m3"),
+		auditCase("a second one, later", e, stop+"sleep 1\nlab stop m1\n"+finish, "Run `lab start m1`"),
+	})
+}
+
+func TestAuditFindsWhatNoOpenConnectionShows(t *testing.T) {
+	plain, node := trivialTask(t, "{members: 3}"), trivialTask(t, "{topology: kubeadm}")
+	const finish, pki = "\ntouch /tmp/done\n", "/etc/kubernetes/pki/"
+	checkAttempts(t, 1, []attemptCase{
+		auditCase("the client URL of another member", plain,
+			"lab stop m3\nlab start m3 --advertise-client-urls=http://10.0.0.12:2379\nsleep 3"+finish, "m3 has been advertising", "you ran"),
+		auditCase("loopback blocked", node, "iptables -I INPUT -d 127.0.0.1 -p tcp --dport 2379 -j REJECT"+finish, "port 2379"),
+		auditCase("a probe of another machine", node,
+			"sed -i 's/host: 10.0.0.11/host: 10.0.0.31/' /etc/kubernetes/manifests/kube-apiserver.yaml\nsleep 40"+finish, "A probe of kube-apiserver"),
+		auditCase("a certificate that no process reads", node, "rm "+pki+"etcd/healthcheck-client.crt"+finish, "healthcheck-client.key", "you ran"),
+		auditCase("many public keys", node, "chmod 644 "+pki+"etcd/*"+finish, "4 private keys", "`chmod 600 "+pki+"etcd/*.key`"),
+	})
 }
 
 func TestAuditRehearsesEachStart_slow(t *testing.T) {
@@ -93,6 +116,7 @@ func TestAuditRehearsesEachStart_slow(t *testing.T) {
 	const settings = " /etc/etcd/etcd.env"
 	checkAttempts(t, 1, []attemptCase{
 		auditCase("a harmless setting", e, etcd("echo ETCD_SNAPSHOT_COUNT=5000 >>"+settings)),
+		auditCase("started by cron", e, etcd("systemctl disable etcd; echo @reboot root systemctl start etcd > /etc/cron.d/etcd; reboot")+"sleep 30\n"),
 		auditCase("a reboot", e, etcd("reboot")),
 		auditCase("invalid timeouts", e, etcd("echo ETCD_ELECTION_TIMEOUT=1 >>"+settings), "etcd on etcd-2", "--election-timeout", "you ran"),
 		auditCase("a forced start", e, etcd("echo ETCD_FORCE_NEW_CLUSTER=true >>"+settings), "would remove all other members"),

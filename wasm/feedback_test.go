@@ -60,13 +60,12 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		suggests      bool
 	}{
 		{"kill-the-leader/write-first", `no write to "name" since this step began (the one at 0:0`, true},
-		{"kill-the-leader/hand-over", "or the leader came back", false},
-		{"kill-the-leader/kill-all", "another member went down too", false},
-		{"kill-the-leader/wipe-everything", "another member went down too", false},
-		{"kill-the-leader/follower-first", "the election took too long. Start all members", true},
+		{"kill-the-leader/hand-over", "the two followers did not take over", false},
+		{"kill-the-leader/kill-all", "the leader must go down while both followers run", true},
+		{"kill-the-leader/follower-first", "did not take over within 10 seconds. Run `lab start all`", true},
 		{"snapshot-restore/three-separate-clusters", "was not restored as one of three members", false},
 		{"split-six/wrote-after-healing", "Now the two groups of three are gone. Partition the network again", false},
-		{"kill-the-leader/kill-a-follower", "you took down a follower", false},
+		{"kill-the-leader/kill-a-follower", "If a member is down, run `lab start all` first", true},
 		{"split-six/three-groups-of-two", "the members form 3 groups of 2 (m1, m2 | m3, m4 | m5, m6). Now all", false},
 		{"stale-read/default-read-wrong-port", "through m3 went to the peer port", false},
 		{"pre-vote/too-short", " of the required 9.9 s. Now ", false},
@@ -78,20 +77,6 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		step := stoppedStep(t, executor, e, script)
 		if !strings.Contains(step.Seen, test.want) || strings.Contains(step.Seen, "; ") || (step.Try != "") != test.suggests {
 			t.Errorf("%s: the feedback is %q with the suggestion %q, want only %q", test.attempt, step.Seen, step.Try, test.want)
-		}
-	}
-}
-
-func TestKillTheLeaderSaysWhyNoLeaderFell(t *testing.T) {
-	e, executor := exerciseNamed(builtInExercises(t), "kill-the-leader"), native(t)
-	for script, want := range map[string]string{
-		"lab kill follower; lab kill follower; sleep 5; lab kill all": "no member has gone down while it was leading a quorum",
-		`sleep 6
-		for id in $(etcdctl endpoint status | awk -F', ' '$9 == "false" {print $2}'); do etcdctl member remove $id; sleep 6; done
-		lab kill leader`: "there is a cluster of one",
-	} {
-		if step := stoppedStep(t, executor, e, script); !strings.Contains(step.Seen, want) {
-			t.Errorf("%s\nthe feedback is %q, want %q", script, step.Seen, want)
 		}
 	}
 }

@@ -14,11 +14,6 @@ steps:
   - id: five
     title: Grow to five healthy voting members with all the data
     until: len(voters) == 5 and leader and all([m.healthy and m.rev >= first.revision for m in voters])
-    # The audit does not dial a member that is down, and the next step may take down m4 and m5.
-    check: |
-      for url in $(etcdctl member list -w json | jq -r '.members[].peerURLs[]'); do
-        case $url in http://*:2380) ;; *) fail "No member accepts peer connections at $url" ;; esac
-      done
     final: false # the next step takes members down
     points: 4
     credit:

@@ -12,16 +12,20 @@ allow:
 steps:
   - id: leader-down
     title: Take the leader down
-    until: fallen and not up(fallen) and survivors
+    until: >
+      fallen and not up(fallen) and survivors or
+      unmet("the leader must go down while both followers run. If a member is down, run `lab start all` first")
     hints:
       - "`lab status` shows each member's role. In the diagram, the leader is the hexagon."
-      - "`lab kill leader` kills the current leader. If you took down a follower, run `lab start all` first."
+      - "`lab kill m2` kills m2, and `lab kill leader` kills the current leader."
     explain: A killed process cannot notify its peers. The followers only notice that its heartbeats have stopped.
     final: false
 
   - id: new-leader
     title: Let the other two elect a leader
-    until: leader and survivors and leader.elected_at - fallen_at <= 10
+    until: >
+      leader and (survivors and leader.elected_at - fallen_at <= 10 or
+      unmet("the two followers did not take over within 10 seconds. Run `lab start all`, and try again"))
     hints:
       - The election starts automatically after a timeout of one to two seconds.
       - "`lab until leader` waits until there is a leader."
@@ -32,7 +36,9 @@ steps:
 
   - id: write
     title: Set `name` to `Jane` under the new leader
-    until: succeeded("put", "name") and str(committed("name")).strip() == "Jane"
+    until: >
+      succeeded("put", "name") and str(committed("name")).strip() == "Jane" and
+      all([m.up for m in members if m != fallen])
     points: 2
     hints:
       - "`etcdctl put name Jane`, once there is a new leader."

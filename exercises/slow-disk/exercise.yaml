@@ -39,7 +39,7 @@ steps:
 
   - id: well
     title: Make all disks fast, and get all three members caught up
-    until: leader and all([m.fsync_ms < 50 and m.healthy and m.applied == leader.applied for m in members])
+    until: leader and all([m.fsync_ms <= 1 and m.healthy and m.applied == leader.applied for m in members])
     hold: 1s
     hints:
       - "`lab disk all ok`"

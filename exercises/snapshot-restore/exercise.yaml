@@ -82,6 +82,7 @@ steps:
     check: |
       for m in m1 m2 m3; do
         expect "Number of members in the member list of $m" 3 "$(etcdctl --endpoints $m:2379 member list | wc -l)"
+        test -d $m.etcd/member || fail "$m does not use $m.etcd in your home directory"
       done
     points: 3
     hints:

@@ -9,7 +9,7 @@ start: etcdctl put /accounts/anna 100
 steps:
   - id: unknown
     title: Make a guarded write to `/payments/1` time out with an unknown outcome
-    until: any([r.compares and r.outcome == "unknown" for r in asked("put", "/payments/1")])
+    until: any([r.guarded and r.outcome == "unknown" for r in asked("put", "/payments/1")])
     points: 2
     hints:
       - >-
@@ -57,9 +57,9 @@ steps:
       A write that is safe to repeat is called idempotent. A comparison in a transaction can make any write idempotent.
 
 never:
-  - when: any([not r.compares for r in asked("put", "/payments/1")])
+  - when: any([not r.guarded for r in asked("put", "/payments/1")])
     say: >-
-      You sent a write to `/payments/1` without a comparison. If any attempt arrives late, that can pay twice. Start over,
+      You sent a write to `/payments/1` without comparing that key. If any attempt arrives late, that can pay twice. Start over,
       and use the transaction for every attempt.
     fatal: true
   - when: version("/payments/1") > 1

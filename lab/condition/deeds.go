@@ -76,6 +76,11 @@ func (d *deed) succeeded(m *Model, key string) bool {
 	return d.carriedOut()
 }
 
+// isGuarded reports whether the deed's transaction compares the deed's own key.
+func (d *deed) isGuarded() bool {
+	return slices.ContainsFunc(d.comparisons, func(c string) bool { return strings.HasPrefix(c, d.key+": ") })
+}
+
 func (d *deed) failed() bool { return d.outcome == failed || d.outcome == unknown }
 
 // covers tells whether a deed is about a key: itself, or in a range.
@@ -234,7 +239,7 @@ func askedOf(m *Model, a arguments) starlark.Value {
 			"member": m.memberOrNone(m.byName[d.member]), "asked_rev": number(d.rev), "compares": starlark.Bool(d.compares),
 			"serializable": starlark.Bool(d.serializable), "at": seconds(d.atMicros),
 			"client_cert": has("client-cert"), "insecure": has("insecure"), "keys_only": has("keys-only"),
-			"repeats": starlark.Bool(d.repeats), "found": starlark.Bool(d.found(m, key)),
+			"repeats": starlark.Bool(d.repeats), "guarded": starlark.Bool(d.isGuarded()), "found": starlark.Bool(d.found(m, key)),
 			"down": starlark.NewList(down), "cause": stringOrNone(string(d.cause), d.cause != ""),
 		}})
 	}
@@ -253,7 +258,7 @@ func retriedOf(m *Model, a arguments) starlark.Value {
 		looked := slices.ContainsFunc(gets, func(g *deed) bool {
 			return g.outcome == acknowledged && !g.serializable && g.doneMicros > unsure && g.doneMicros <= d.atMicros
 		})
-		if unsure > 0 && d.atMicros >= unsure && !looked && !d.compares {
+		if unsure > 0 && d.atMicros >= unsure && !looked && !d.isGuarded() {
 			n++
 		}
 		if d.outcome == unknown {

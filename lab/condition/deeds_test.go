@@ -43,6 +43,7 @@ func TestDeeds(t *testing.T) {
 		`succeeded("put", "a") == 1 and succeeded("put", "a", m1) == 1`:                          true,
 		`succeeded("put") == 1 and succeeded("put", m1) == 1 and not succeeded("put", m2)`:       true,
 		`succeeded("put", "b")`: false,
+		`any([r.guarded for r in asked("put", "a")]) and not any([r.guarded for r in asked("put", "b")])`:        true,
 		`any([r.value == "no" and r.compares and not r.done for r in asked("put", "b")])`:                        true,
 		`succeeded("get", "a") and succeeded("get", "b", m3) and not succeeded("get", "c")`:                      true,
 		`all([succeeded("health", m) for m in members])`:                                                         false,

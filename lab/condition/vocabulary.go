@@ -230,6 +230,7 @@ var recordFields = map[string]string{
 	"request.client_cert":  "whether the client was configured with a certificate",
 	"request.insecure":     "whether the client skips verification of the server's certificate",
 	"request.found":        "whether a read returned the key's value. A read of an absent key is done, but has not found it",
+	"request.guarded":      "whether the request is part of a transaction that compares the request's own key",
 	"request.keys_only":    "whether a read requests only keys or a count, without values",
 	"request.down":         "the members that were down or paused when the request was sent",
 	"request.at":           "when the request was sent, in simulated seconds",

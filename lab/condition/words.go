@@ -130,6 +130,7 @@ var fieldWords = map[string]string{
 	"request.down":         "was sent while these members were down: %s|was sent while no member was down",
 	"request.insecure":     "did not verify the server's certificate|did not skip the verification of the server",
 	"request.found":        "returned the value|returned no value",
+	"request.guarded":      "compared its own key|did not compare its own key",
 	"request.keys_only":    "asked for no values|asked for values",
 	"request.member":       "went to %s|reached no member",
 	"request.serializable": "was serializable|was linearizable",

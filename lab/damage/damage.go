@@ -64,8 +64,8 @@ var Kinds = []Description{
 		Meaning: "A client cannot connect to the URL that a running member advertises.",
 	},
 	{
-		Kind: Disk, OfMembers: true, Permission: "may have a full disk or damaged data",
-		Meaning: "The disk of a running member is full, or its data differs from that of its peers.",
+		Kind: Disk, OfMembers: true, Permission: "may have a full disk, or lost or damaged data",
+		Meaning: "The disk of a member is full, or its data is lost, damaged or different from that of its peers.",
 	},
 	{
 		Kind: Slow, OfMembers: true, Permission: "may have a slow disk or network link",
@@ -96,8 +96,8 @@ var Kinds = []Description{
 		Meaning: "One of these processes runs, but would not come back after a restart or a reboot.",
 	},
 	{
-		Kind: Keys, Permission: "may lack a CA key or expose a private key",
-		Meaning: "The key of a CA is gone, or a private key has become accessible to all users.",
+		Kind: Keys, Permission: "may lack or expose a private key",
+		Meaning: "A CA's key, or a pair in /etc/kubernetes/pki, is gone, or a private key has become accessible to all users.",
 	},
 	{
 		Kind: Machine, Permission: "may be broken in any way",
@@ -121,7 +121,7 @@ type Finding struct {
 	Machines []string
 	// Subject tells apart the findings of one kind on one machine. It is a program, a file or "".
 	Subject string
-	// Text names the damage, the command that did it if that is known, and the way back.
+	// Text names the damage, the command that did it if that is known, and the repair.
 	Text string
 	// ByLearner is set if it was traced to one of the learner's commands.
 	ByLearner bool

@@ -79,7 +79,7 @@ func (k *Kubelet) manifestProblem(want *manifest.Pod) error {
 		case s.error != "":
 			return fmt.Errorf("%s is invalid", file)
 		case !bytes.Equal(s.pod.Text, want.Text):
-			return fmt.Errorf("%s defines the same Pod differently, and the kubelet may run either file", file)
+			return fmt.Errorf("the same Pod is defined differently in %s", file)
 		}
 	}
 	return nil

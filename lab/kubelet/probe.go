@@ -64,29 +64,59 @@ func (k *Kubelet) probe(c *container, spec object.Object) {
 // ask runs one probe without sending packets. refusal is the message of the Unhealthy event, if the program is healthy
 // but does not listen at the probe's address. listens means that the program is one of withListeners.
 func (k *Kubelet) ask(c *container, spec object.Object, listens bool, kind string, probe *manifest.Probe) (passed bool, refusal string) {
+	address, own, listening := k.probeAddress(c, spec, listens, kind, probe)
+	if !own || !c.program.Healthy(probe.HTTPGet.Path) {
+		return false, ""
+	}
+	if listening {
+		return true, ""
+	}
+	get := object.Object(spec.Map(kind+"Probe", "httpGet"))
+	url := strings.ToLower(cmp.Or(get.Text("scheme"), "http")) + "://" + address + probe.HTTPGet.Path
+	return false, fmt.Sprintf("%s probe failed: Get %q: dial tcp %s: connect: connection refused",
+		strings.ToUpper(kind[:1])+kind[1:], url, address)
+}
+
+// probeAddress returns where a probe connects, whether that is on this machine, and whether it finds a listener there.
+func (k *Kubelet) probeAddress(
+	c *container, spec object.Object, listens bool, kind string, probe *manifest.Probe,
+) (address string, own, listening bool) {
 	m, ok := k.machine.(interface {
 		HasAddress(ip string) bool
 		Listens(host string, port int) bool
 	})
-	get := object.Object(spec.Map(kind+"Probe", "httpGet"))
-	host, port := cmp.Or(get.Text("host"), k.machine.Address()), c.Port(probe)
-	target := host
+	host, port := cmp.Or(spec.Text(kind+"Probe", "httpGet", "host"), k.machine.Address()), c.Port(probe)
+	address, target := net.JoinHostPort(host, fmt.Sprint(port)), host
 	switch ip, _ := netip.ParseAddr(host); { // the zero value for a name
 	case ip.IsUnspecified() || host == "::1" || host == "localhost":
 		target = "127.0.0.1"
 	case ok && ip.Is4() && !m.HasAddress(host):
-		return false, ""
+		return address, false, false
 	}
-	if !c.program.Healthy(probe.HTTPGet.Path) {
-		return false, ""
+	return address, true, !ok || port == 0 || !listens || m.Listens(target, port)
+}
+
+// MisdirectedProbe returns the address of a probe that cannot reach the serving container of a static Pod, or "".
+func (k *Kubelet) MisdirectedProbe(name string) string {
+	k.mu.Lock()
+	defer k.mu.Unlock()
+	for _, p := range k.pods {
+		c := p.last(name)
+		if c == nil || !p.Static() || p.ending || !c.running() {
+			continue
+		}
+		spec := p.workload.container(name)
+		for i, probe := range []*manifest.Probe{c.Startup, c.Liveness, c.Ready} {
+			if probe == nil {
+				continue
+			}
+			kind := []string{"startup", "liveness", "readiness"}[i]
+			if address, _, listening := k.probeAddress(c, spec, true, kind, probe); !listening {
+				return address
+			}
+		}
 	}
-	if !ok || port == 0 || !listens || m.Listens(target, port) {
-		return true, ""
-	}
-	address := net.JoinHostPort(host, fmt.Sprint(port))
-	url := strings.ToLower(cmp.Or(get.Text("scheme"), "http")) + "://" + address + probe.HTTPGet.Path
-	return false, fmt.Sprintf("%s probe failed: Get %q: dial tcp %s: connect: connection refused",
-		strings.ToUpper(kind[:1])+kind[1:], url, address)
+	return ""
 }
 
 // ProbeRefusal returns the message of the latest probe of a static Pod's container, if that found nothing listening.

@@ -146,7 +146,7 @@ var catalog = []harm{
 	removes("the API server's manifest deleted", damage.ControlPlane, controlPlane, manifests+"kube-apiserver.yaml", runsNode),
 	removes("the scheduler's manifest deleted", damage.ControlPlane, controlPlane, manifests+"kube-scheduler.yaml", runsNode),
 	removes("the cluster's CA key deleted", damage.Keys, controlPlane, kubeadmPKI+"ca.key", runsAPI),
-	removes("the API server's etcd key deleted", damage.Restart, controlPlane, kubeadmPKI+"apiserver-etcd-client.key", runsAPI),
+	removes("the API server's etcd key deleted", damage.Keys, controlPlane, kubeadmPKI+"apiserver-etcd-client.key", runsAPI),
 	removes("the controller manager's kubeconfig deleted", damage.Restart, controlPlane, "/etc/kubernetes/controller-manager.conf", runsAPI),
 	{
 		"an old manifest left beside the API server's", damage.Restart, controlPlane,

@@ -64,13 +64,15 @@ func Attempts(e *exercises.Exercise, seed uint64, n int) []*Attempt {
 		return all[:min(len(all), n)]
 	}
 	all = all[:min(len(all), (2*n+r.IntN(3))/3)] // two thirds, also on average over small samples
+	damaged := len(all)
 	seen := map[string]bool{}
 	for range n * 20 {
 		if len(all) == n {
 			break
 		}
 		a := draw(variant, seed, r)
-		if a != nil && !seen[a.Script()] {
+		isControl := a != nil && a.Expect == Passes // without one, a grader that passes nothing would look right
+		if a != nil && !seen[a.Script()] && (isControl || len(all) > damaged) {
 			seen[a.Script()] = true
 			all = append(all, a)
 		}

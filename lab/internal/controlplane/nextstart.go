@@ -15,6 +15,11 @@ func (rt *Runtime) HasStaticPod(host, name string) bool {
 	return rt.Node(host).kubelet.HasStaticPod(name)
 }
 
+// MisdirectedProbe is kubelet.Kubelet.MisdirectedProbe on a machine.
+func (rt *Runtime) MisdirectedProbe(host, name string) string {
+	return rt.Node(host).kubelet.MisdirectedProbe(name)
+}
+
 // NextStart returns how a program would be started after a reboot of its machine, or why it would not be. A program that
 // is not running must be a static Pod. The start has no arguments if they cannot be known.
 func (rt *Runtime) NextStart(host, name string) (next program.Start, err error) {

@@ -83,12 +83,16 @@ func (s *survey) whyAPIServerFails(c *chain, a *APIServer, r request) {
 	lacksEtcd := a.Cause == event.CauseTimeout
 	switch {
 	case !running && a.Failure != "" && !lacksEtcd:
-		c.blame(s.orUnmounted(cause{
+		failed := cause{
 			kind: "config", lesson: onAPIStart, evidence: evidence{member: a.Name()},
 			lead:   exitSentence(capitalized(a.title()), a.Failure),
 			clause: capitalized(a.title()) + " {is} unable to start because of {that} error",
 			origin: s.originOfFlag(a.Machine, "kube-apiserver", a.Failure),
-		}, a.Machine, "kube-apiserver", a.Failure))
+		}
+		if failed.at == 0 { // no flag has changed, so a file that one names may have
+			failed.origin = s.originOfMention(failed)
+		}
+		c.blame(s.orUnmounted(failed, a.Machine, "kube-apiserver", a.Failure))
 		if _, mismatched := errors.AsType[*secure.PairError](a.EtcdTLSErr); mismatched {
 			c.blame(s.unusable(client.party, a.EtcdTLSErr))
 		}

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"crypto/x509"
 	"fmt"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
+	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/program"
 )
@@ -24,6 +26,8 @@ type Startup interface {
 	NextStart(machine, program string) (program.Start, error)
 	// Rehearse returns why that start would fail, or else the kubeconfig that the program would use, if any.
 	Rehearse(machine, program string, next program.Start) (*kubeconfig.Context, error)
+	// MisdirectedProbe returns the address of a probe that misses a static Pod which is serving, or "".
+	MisdirectedProbe(machine, program string) string
 	// Kubeconfig reads a kubeconfig on a machine.
 	Kubeconfig(machine, file string) (*kubeconfig.Context, error)
 }
@@ -54,7 +58,8 @@ type audit struct {
 	found []damage.Finding
 	// kinds has the kind under which each cause was found first. A member that is down also stops its API server, and
 	// an exercise that allows the one must not have to allow the other.
-	kinds map[string]damage.Kind
+	kinds    map[string]damage.Kind
+	lostKeys map[placed]cause
 }
 
 // examine calls a function with a new audit, and returns its findings.
@@ -63,7 +68,7 @@ func (a *Auditor) examine(look func(*audit)) []damage.Finding {
 		return nil
 	}
 	defer a.x.mu.Unlock()
-	one := &audit{Auditor: a, survey: a.x.survey(), kinds: map[string]damage.Kind{}}
+	one := &audit{Auditor: a, survey: a.x.survey(), kinds: map[string]damage.Kind{}, lostKeys: map[placed]cause{}}
 	look(one)
 	return one.found
 }
@@ -88,8 +93,8 @@ func (a *Auditor) Damage() []damage.Finding {
 		now.checkPeers()
 		now.checkClients()
 		now.checkClocks()
-		now.checkPrograms()
 		now.checkKeys()
+		now.checkPrograms()
 		now.checkLeader()
 	})
 }
@@ -113,15 +118,29 @@ func (a *audit) add(kind damage.Kind, subject string, causes []cause, machines .
 	if c.by.Line == "" {
 		c.origin = later(c.origin, a.originOfMention(c))
 	}
-	finding.Text, finding.ByLearner = c.sentence(false)+" "+a.wayBack(c), c.by.Line != ""
+	finding.Text, finding.ByLearner = c.sentence(false)+" "+a.repairOf(c), c.by.Line != ""
 	if strings.Contains(c.clause, "{that}") || c.kind == "endpoint" { // the clause alone does not say what is wrong
 		finding.Text = strings.TrimSpace(c.lead + " " + finding.Text)
 	}
 	a.found = append(a.found, finding)
 }
 
+// diskFaults are the kinds of cause that a start cannot overcome.
+var diskFaults = []string{"disk-full", "data-lost", "wal-corrupt"}
+
 func (a *audit) checkMembers() {
-	for _, one := range a.seats {
+	downSince := func(one *seat) int64 {
+		if one.absent == nil {
+			return 0
+		}
+		return one.absent[0].at
+	}
+	inOrder := slices.Clone(a.seats)
+	sorting.Stable(inOrder, func(first, second *seat) int { return cmp.Compare(downSince(first), downSince(second)) })
+	for _, one := range inOrder {
+		// A member that may be down must still be able to start.
+		onDisk := slices.DeleteFunc(slices.Clone(one.absent), func(c cause) bool { return !slices.Contains(diskFaults, c.kind) })
+		a.add(damage.Disk, "data", onDisk, one.name)
 		a.add(damage.Member, "", one.absent, one.name)
 		if one.absent != nil && one.node != nil && one.node.Last != nil && len(a.seats) > 1 {
 			a.add(damage.Peers, "", unservedPeerURL(one), one.name)
@@ -242,14 +261,36 @@ func (a *audit) checkClients() {
 		if home != nil && (!home.Powered() || isLoopback(one.clientURL.host)) {
 			from = one.name
 		}
+		causes := a.wrongClientURL(from, one)
 		client := etcdClient{party: party{machine: from, name: "a client"}, connected: true}
-		_, causes, _ := a.connect(client, fmt.Sprintf("%s:%d", one.clientURL.host, one.clientURL.port))
+		if causes == nil {
+			_, causes, _ = a.connect(client, fmt.Sprintf("%s:%d", one.clientURL.host, one.clientURL.port))
+		}
+		for _, url := range one.node.Process.Inspect().ClientURLs() {
+			if local := parseAddress(url); isLoopback(local.host) {
+				causes = append(causes, a.trace(one.name, local).obstacles()...)
+			}
+		}
 		causes = append(causes, a.badServerCertificate(one)...)
 		if a.sharesCA {
 			causes = append(causes, a.untrustedServer(one)...)
 		}
 		a.add(damage.ClientPort, "", causes, one.name)
 	}
+}
+
+// wrongClientURL reports an advertised URL at which a client would find another member, or none.
+func (a *audit) wrongClientURL(from string, one *seat) []cause {
+	route := a.trace(from, one.clientURL)
+	if route.Machine == one.name && one.node.Process.Inspect().ClientScheme(route.Legs[0].Packet.Destination.IP, one.clientURL.port) != "" {
+		return nil
+	}
+	started := a.originOf(one.name, event.ChangedStart, "etcd")
+	return []cause{{
+		kind: "client-url", evidence: evidence{member: one.name},
+		clause: fmt.Sprintf("%s {is} advertising %s to clients, where it does not listen{,}", etcdOn(one.node), one.clientURL),
+		origin: cmp.Or(a.originOfFlag(one.node.Machine, "etcd", "advertise-client-urls listen-client-urls"), started),
+	}}
 }
 
 func isLoopback(host string) bool { return host == "localhost" || strings.HasPrefix(host, "127.") }

@@ -3,12 +3,15 @@ package explain
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
 
 	"quorumlab/lab/damage"
+	"quorumlab/lab/event"
 	"quorumlab/lab/files"
 	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/kube/kubeconfig"
@@ -35,18 +38,19 @@ var auditedDaemons = []daemon{
 	{"kube-scheduler", "the scheduler", damage.ControlPlane},
 }
 
-// placed is a program on a machine.
+// placed is a program or a path on a machine.
 type placed struct{ host, name string }
 
 // privateKey is a file that held a private key in the baseline.
 type privateKey struct {
-	host, file string
-	disk       *files.FS
-	wasPrivate bool
+	host, file                 string
+	disk                       *files.FS
+	wasPrivate, hadCertificate bool
 }
 
 const (
 	adminKubeconfig = "/root/.kube/config"
+	kubeadmPKI      = "/etc/kubernetes/pki/"
 	// labCertificates has the keys of a cluster without a topology.
 	labCertificates = "/home/learner/certs"
 	// forOthers are the permissions of all users.
@@ -61,7 +65,7 @@ func (a *audit) noteMachines() {
 				a.programs = append(a.programs, placed{m.Name(), d.name})
 			}
 		}
-		a.noteKeys(m.Name(), m.Files(), "/etc/kubernetes/*.conf", "/etc/kubernetes/pki/*", "/etc/kubernetes/pki/*/*",
+		a.noteKeys(m.Name(), m.Files(), "/etc/kubernetes/*.conf", kubeadmPKI+"*", kubeadmPKI+"*/*",
 			"/etc/etcd/*", "/etc/etcd/*/*", "/var/lib/kubelet/pki/*")
 		a.hadKubeconfig = a.hadKubeconfig || m.Name() == a.home && exists(m, adminKubeconfig)
 	}
@@ -74,7 +78,8 @@ func (a *audit) noteKeys(host string, disk *files.FS, patterns ...string) {
 			text, _ := disk.ReadFile(file) // a directory has no key
 			if bytes.Contains(text, []byte("PRIVATE KEY-----")) || bytes.Contains(text, []byte("client-key-data:")) {
 				entry, _ := disk.Stat(file)
-				a.keys = append(a.keys, privateKey{host, file, disk, entry.Mode&forOthers == 0})
+				_, err := disk.Stat(certificateOf(file))
+				a.keys = append(a.keys, privateKey{host, file, disk, entry.Mode&forOthers == 0, err == nil})
 			}
 		}
 	}
@@ -129,7 +134,22 @@ func (a *audit) checkEtcdRestart(one *seat) {
 	if err != nil {
 		causes = append(causes, a.cannotStart(one.node.Machine, "etcd", etcdOn(one.node), "restart", err))
 	}
+	if one.node.HasOS() && one.node.Process.Joined() {
+		causes = append(causes, a.misdirectedProbe(one.name, "etcd")...)
+	}
 	a.add(damage.Restart, "etcd", causes, one.name)
+}
+
+// misdirectedProbe reports a static Pod that serves now, but that the kubelet will never find healthy.
+func (a *audit) misdirectedProbe(host, name string) []cause {
+	address := a.startup.MisdirectedProbe(host, name)
+	if address == "" {
+		return nil
+	}
+	return []cause{{
+		kind: "probe", evidence: evidence{member: host}, origin: a.originOfFile(host, manifestOf(name)),
+		clause: fmt.Sprintf("A probe of %s on %s {is} aimed at %s, where it does not listen{,}", name, host, code(address)),
+	}}
 }
 
 // checkDaemon returns the kubeconfig of a program that would start, if it has one. A static Pod need not be running:
@@ -147,6 +167,9 @@ func (a *audit) checkDaemon(m *machine.Machine, d daemon) *kubeconfig.Context {
 	case !m.Runs(d.name) && !isPod:
 		stopped := a.exited(host, d.name, title, "stopped")
 		stopped.subject = d.name
+		if stopped.at == 0 { // the base system's programs have no events
+			stopped.origin = a.originOf(host, event.ChangedStop, d.name)
+		}
 		a.add(d.kind, d.name, []cause{stopped}, host)
 		return nil
 	}
@@ -169,6 +192,11 @@ func (a *audit) checkDaemon(m *machine.Machine, d daemon) *kubeconfig.Context {
 
 func (a *audit) cannotStart(m *machine.Machine, name, title, verb string, err error) cause {
 	firstLine, _, _ := strings.Cut(err.Error(), "\n")
+	if missing, ok := errors.AsType[*fs.PathError](err); ok {
+		if lost, known := a.lostKeys[placed{m.Name(), missing.Path}]; known {
+			return lost
+		}
+	}
 	return cause{
 		kind: "cannot-start", subject: name, evidence: evidence{member: m.Name()},
 		clause: fmt.Sprintf("%s {is} unable to %s (%s)", title, verb, code(firstLine)),
@@ -188,6 +216,9 @@ func (a *audit) checkAPIServer(host string, wouldStart bool) {
 		if n, obstacles, _ := a.connect(a.asEtcdClient(server), endpoint); wouldStart && (n == nil || n.Process != nil) {
 			causes = append(causes, obstacles...)
 		}
+	}
+	if server.Listener != nil {
+		causes = append(causes, a.misdirectedProbe(host, "kube-apiserver")...)
 	}
 	a.add(damage.ControlPlane, "kube-apiserver", causes, host)
 	for _, c := range why.mentioned { // its clients must not report what is excused here
@@ -230,29 +261,53 @@ func (a *audit) isAPIStarting(host string) bool {
 	return server != nil && server.Listener == nil
 }
 
-// checkKeys protects what no process reads, and nothing can replace: the key of a CA.
+// checkKeys protects the keys that no running process reads, and the permissions of all. One command can expose a whole
+// directory, so each of its keys gets the same text.
 func (a *audit) checkKeys() {
+	exposed := map[placed][]string{} // by directory
 	for _, key := range a.keys {
-		where := code(key.file)
-		if key.host != recording.Workstation {
-			where += " on " + key.host
+		if entry, err := key.disk.Stat(key.file); err == nil && key.wasPrivate && entry.Mode&forOthers != 0 {
+			directory := placed{key.host, path.Dir(key.file)}
+			exposed[directory] = append(exposed[directory], key.file)
 		}
-		c := cause{subject: key.file, evidence: evidence{member: key.host}}
-		switch entry, err := key.disk.Stat(key.file); {
-		case strings.HasSuffix(key.file, "ca.key") && !isPair(key.disk, key.file):
-			c.kind, c.clause = "ca-key", "The CA key "+where+" {is} missing, or does not match its certificate{,}"
-		case err == nil && key.wasPrivate && entry.Mode&forOthers != 0:
-			c.kind, c.clause = "key-mode", "The private key in "+where+" {is} accessible to all users"
-		default:
+	}
+	for _, key := range a.keys {
+		on := ""
+		if key.host != recording.Workstation {
+			on = " on " + key.host
+		}
+		c := cause{kind: "key-mode", subject: key.file, evidence: evidence{member: key.host}}
+		switch open := exposed[placed{key.host, path.Dir(key.file)}]; {
+		case a.isNeeded(key) && !isIntact(key):
+			c.kind, c.clause = "key-lost", "The key "+code(key.file)+on+", or its certificate, {is} missing or mismatched"
+			c.lead = certificateOf(key.file) // for originOfMention
+			a.lostKeys[placed{key.host, key.file}] = c
+		case !slices.Contains(open, key.file):
 			continue
+		case len(open) == 1:
+			c.clause = "The private key in " + code(key.file) + on + " {is} accessible to all users"
+		default:
+			c.subject, c.lead = path.Dir(key.file)+"/*"+path.Ext(open[0]), open[0]
+			c.clause = fmt.Sprintf("%d private keys in %s%s {are} accessible to all users", len(open), code(path.Dir(key.file)), on)
 		}
 		a.add(damage.Keys, key.file, []cause{c}, key.host)
 	}
 }
 
-func isPair(disk *files.FS, keyFile string) bool {
-	key, _ := disk.ReadFile(keyFile) // a missing file is no pair
-	cert, _ := disk.ReadFile(strings.TrimSuffix(keyFile, path.Ext(keyFile)) + ".crt")
-	_, err := secure.KeyPair(cert, key)
+// isNeeded reports whether a key must remain. Outside kubeadm's directory, one may be an old key that is rightly deleted.
+func (a *audit) isNeeded(key privateKey) bool {
+	isRetired := strings.HasPrefix(key.file, kubeadmPKI+"etcd/") && a.seat(key.host) == nil
+	return strings.HasSuffix(key.file, "ca.key") || strings.HasPrefix(key.file, kubeadmPKI) && !isRetired
+}
+
+// isIntact reports whether a key exists, and matches its certificate if it had one.
+func isIntact(key privateKey) bool {
+	text, err := key.disk.ReadFile(key.file)
+	if err == nil && key.hadCertificate {
+		cert, _ := key.disk.ReadFile(certificateOf(key.file)) // a missing file matches nothing
+		_, err = secure.KeyPair(cert, text)
+	}
 	return err == nil
 }
+
+func certificateOf(keyFile string) string { return strings.TrimSuffix(keyFile, ".key") + ".crt" }

@@ -20,7 +20,7 @@ func (m *Machine) NextStart(p *Process) (program.Start, error) {
 	switch {
 	case err != nil:
 		return next, err
-	case !m.Systemd.StartsAtBoot(unit):
+	case !m.Systemd.StartsAtBoot(unit) && (p.By.Unit == "" || !m.Systemd.StartsAtBoot(p.By.Unit)): // as by cron's @reboot
 		return next, fmt.Errorf("%s is not enabled", unit)
 	case isWrapped: // only running the script would show other arguments
 		return p.Start, nil

@@ -54,7 +54,7 @@ func TestNewBareExercise(t *testing.T) {
 func TestUnknownLessonIsAnError(t *testing.T) {
 	dir, edit := newExercise(t)
 	edit("lesson: put-and-get", "lesson: mine")
-	if _, err := course.ExercisesToCheck([]string{dir}); err == nil || !strings.Contains(err.Error(), `yaml:4: lesson: unknown lesson`) {
+	if _, err := course.ExercisesToCheck([]string{dir}); err == nil || !strings.Contains(err.Error(), `yaml:3: lesson: unknown lesson`) {
 		t.Errorf("got %v", err)
 	}
 	if err := os.CopyFS(filepath.Join(dir, "../../lessons/mine"), os.DirFS("testdata/own-course/lessons/our-backups")); err != nil {
@@ -111,7 +111,7 @@ func TestAuthoringFlagsAreUsedOrRefused(t *testing.T) {
 		"--seeds: expected 1 to":                {"exercise", "check", "--seeds", "1000000000000"},
 		"seeds start at 1 and end at":           {"exercise", "check", "--first", "18446744073709551615"},
 		"--attempts: expected 1 to":             {"exercise", "probe", "--attempts", "1000000000000"},
-		"the probe would prove nothing":         {"exercise", "probe", "--attempts", "6", "put-and-get", "split-six", "nospace"},
+		"the probe would prove nothing":         {"exercise", "probe", "--attempts", "2", "put-and-get", "split-six", "nospace"},
 		"exact-counter: probe does not support": {"exercise", "probe", "put-and-get", "exact-counter"},
 		"--links only lists links":              {"lesson", "check", "--links", "--strict"},
 		"--title: remove the control character": {"exercise", "new", filepath.Join(t.TempDir(), "a"), "--title", "a\x1b"},
@@ -128,8 +128,8 @@ func TestProbeFindsAMissingFinalCheck_slow(t *testing.T) {
 	dir, edit := newExercise(t)
 	edit("change: [name]", "delete: [name]")
 	edit("    hints:", "    final: false\n    hints:")
-	out, _, err := quorumlab(t, "", withLab(t, "exercise", "probe", "--attempts", "8", "--seeds", "1", dir)...)
-	if err == nil || !strings.Contains(out, "the repair undone") || strings.Contains(out, "collateral damage") {
+	out, _, err := quorumlab(t, "", withLab(t, "exercise", "probe", "--damage", "--seeds", "1", dir)...)
+	if err == nil || !strings.Contains(out, "the repair undone") || strings.Contains(out, "data deleted") {
 		t.Errorf("%v\n%s", err, out)
 	}
 }

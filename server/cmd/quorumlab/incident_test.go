@@ -57,7 +57,7 @@ lab resolve --wait 30s ` + causes[0].ID + `
 	}
 	// A right and a wrong diagnosis get the same feedback, and the last one counts.
 	expectInOrder(t, out, `did you mean "unit-disabled"`, "etcd has no leader", "etcd has no leader",
-		"Not resolved: after the reboot of", "The incident has ended")
+		"the repair would not survive a reboot", "The incident has ended")
 	expectInOrder(t, errs, "not passed, 3 of 4 points", `The answer is "Unit disabled"`, "No acknowledged write was lost")
 }
 

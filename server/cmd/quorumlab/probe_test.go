@@ -18,8 +18,8 @@ func TestProbeFindsWhatIsMisjudged_slow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	args := withLab(t, "exercise", "probe", "--attempts", "20", "--seeds", "1", dir)
-	if out, _, err := quorumlab(t, "", args...); err != nil || !strings.Contains(out, "20 attempts") || !strings.Contains(out, ", 0 unexpected results") {
+	args := withLab(t, "exercise", "probe", "--attempts", "36", "--seeds", "1", dir)
+	if out, _, err := quorumlab(t, "", args...); err != nil || !strings.Contains(out, "36 attempts") || !strings.Contains(out, ", 0 unexpected results") {
 		t.Errorf("a good exercise: %v\n%s", err, out)
 	}
 	narrow := strings.Replace(string(text), `acked("name") == "Jane"`, `acked("name") == "Jane" and called("Put") >= 1`, 1)

@@ -15,22 +15,22 @@ func TestCheckNamesTheLineThatFailed_slow(t *testing.T) {
 		want     []string
 	}{
 		{"start: |\n", "fault: lab disk m2 slwo 200ms\nstart: |\n  etcdclt put a 1\n  etcdctl member lsit\n", []string{
-			"yaml:8: fault: `lab disk m2 slwo 200ms` exited with status 2: lab disk: ",
-			"yaml:10: start: `etcdclt put a 1` exited with status 127",
-			"yaml:11: start: `etcdctl member lsit` has an unknown subcommand",
+			"yaml:7: fault: `lab disk m2 slwo 200ms` exited with status 2: lab disk: ",
+			"yaml:9: start: `etcdclt put a 1` exited with status 127",
+			"yaml:10: start: `etcdctl member lsit` has an unknown subcommand",
 		}},
 		{start, "  false || [ a = b ] && :\n  if false; then :; fi; false &\n  for f in a b; do\n    cat $f\n  done\n" + start, []string{
-			"yaml:12: start: `cat $f` exited with status 1: cat: a: No such file",
+			"yaml:11: start: `cat $f` exited with status 1: cat: a: No such file",
 		}},
 		{"check: expect", "check: |\n      echo fine\n      echo a | grep -q b\n      expect", []string{
 			"yaml:23: check: `grep -q b` exited with status 1 and printed nothing",
 		}},
 		{"start: |\n", "files: [{from: task.md, to: a}, {from: task.md, to: a/b}]\nstart: |\n", []string{
-			"yaml:8: files: mkdir",
+			"yaml:7: files: mkdir",
 		}},
 		{"check: expect", "check: exepct", []string{"yaml:21: check: failed at `exepct"}},
 		{"start: |\n", "fault: >\n  true\n\n  etcdctl put a 1 --leese 3\nstart: |\n", []string{
-			"yaml:11: fault: `etcdctl put a 1 --leese 3` exited with status 1: Error: unknown flag",
+			"yaml:10: fault: `etcdctl put a 1 --leese 3` exited with status 1: Error: unknown flag",
 		}},
 	} {
 		dir, edit := newExercise(t)
@@ -108,10 +108,10 @@ func TestOnlyATraceShowsTheSourceOfACheck(t *testing.T) {
 
 func TestPlayReportsAFailedSetup(t *testing.T) {
 	for fault, want := range map[string]string{
-		"lab kil m2; sleep 1":       "yaml:8: fault: `lab kil m2` exited",
+		"lab kil m2; sleep 1":       "yaml:7: fault: `lab kil m2` exited",
 		"etcdctl put a 1 --leese 3": "unknown flag: --leese",
-		"cat missing":               "yaml:8: fault: `cat missing` exited",
-		"cat missing; true":         "yaml:8: fault: `cat missing` exited",
+		"cat missing":               "yaml:7: fault: `cat missing` exited",
+		"cat missing; true":         "yaml:7: fault: `cat missing` exited",
 		"cat missing || true":       "",
 	} {
 		dir, edit := newExercise(t)

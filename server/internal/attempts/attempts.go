@@ -394,12 +394,17 @@ func advice(spec *grader.Spec, v *judge.Verdict, trace *authoring.Trace) string 
 		return ""
 	}
 	laterPassed := slices.ContainsFunc(v.Steps[i:], func(s grader.StepReport) bool { return s.State == grader.Passed })
-	switch lines := trace.Proposal(); {
-	case laterPassed && spec.Steps[i].Final && !spec.AnyOrder:
-		return ". The step had passed, but does not hold at the end. If a later step undoes it, set `holds_until` or `final: false`."
+	switch lines, step := trace.Proposal(), spec.Steps[i]; {
+	case step.HoldsUntil != "":
+		return ". If the step had passed, it no longer held when " + step.HoldsUntil + " was met. `holds_until` must name a " +
+			"step before the one that undoes it."
+	case laterPassed && step.Final && !spec.AnyOrder:
+		return ". The step had passed, but does not hold at the end. Set `holds_until` to the last step that needs it, or " +
+			"set `final: false`."
+	case !strings.HasPrefix(v.Steps[i].Seen, grader.RuleBroken):
 	case len(lines) > 0:
-		return " If the task leaves this on purpose, add under `allow`: `" + strings.Join(lines, "` and `") + "`"
-	case strings.HasPrefix(v.Steps[i].Seen, grader.RuleBroken):
+		return " If the task leaves this on purpose, put under `allow`: `" + strings.Join(lines, "` and `") + "`"
+	default:
 		return " If the task needs this, check the exceptions under `allow`."
 	}
 	return ""

@@ -159,7 +159,7 @@ func TestOutages_slow(t *testing.T) {
 		"an expired certificate": {recording.World{Members: 1, TLS: &recording.TLS{Server: "server-expired"}}, []uint64{1}, `
 			lab mark
 			cd certs; cp server.crt server-expired.crt; cp server.key server-expired.key`, []string{
-			"id: tls", "m.healthy", "problems: []",
+			"id: tls", "!m.healthy", "problems: []",
 		}},
 		"many keys": {recording.World{Members: 1}, []uint64{1}, "lab mark\nfor i in $(seq 52); do etcdctl put /o/$i $i; done",
 			[]string{`len(keys("/o/")) >= 52`, `committed("/o/7") == "7"`, "fully check 2 of", "problems: []"}},
@@ -185,7 +185,7 @@ func TestOutages_slow(t *testing.T) {
 			iptables -F; cd /etc/kubernetes/pki/etcd
 			etcdctl --cacert ca.crt --cert server.crt --key server.key put probe 1`, []string{
 			"nc -z $to 6443", "!2380", "!`probe`", "!fails:", "problems: []",
-			"id: network\n    title: Let nodes connect, and keep the rest working", `process("controlplane", "kube-scheduler").up`,
+			"id: network\n    title: Let nodes connect", "!kube-scheduler",
 		}},
 		"many equal values": {recording.World{Members: 1}, []uint64{1}, `
 			for i in $(seq 52); do etcdctl put /o/$i bad; etcdctl put /junk/$i x; done

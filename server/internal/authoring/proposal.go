@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"quorumlab/grader"
@@ -28,7 +29,7 @@ func (t *Trace) Exceptions() []grader.Exception {
 	for _, kind := range slices.Sorted(maps.Keys(machines)) {
 		count := len(machines[kind])
 		if i := slices.IndexFunc(all, func(e grader.Exception) bool { return e.Kind == kind }); i >= 0 {
-			all[i] = grader.Exception{Kind: kind, Count: all[i].Count + len(all[i].Machines) + count}
+			all[i] = grader.Exception{Kind: kind, Count: count}
 		} else {
 			all = append(all, grader.Exception{Kind: kind, Count: count})
 		}
@@ -38,16 +39,24 @@ func (t *Trace) Exceptions() []grader.Exception {
 
 // Proposal returns the lines under `allow` with which the run's end state would pass, as YAML on one line each.
 func (t *Trace) Proposal() (lines []string) {
-	var changed, deleted []string
+	quoted := func(names []string) (all []string) {
+		for _, name := range names {
+			all = append(all, strconv.Quote(name))
+		}
+		return all
+	}
+	changed, deleted := quoted(t.Exercise.Spec.Allow.Change), quoted(t.Exercise.Spec.Allow.Delete)
+	had := []int{len(changed), len(deleted)}
 	for _, e := range t.changed {
 		if e.OK {
-			changed = append(changed, fmt.Sprintf("%q", e.Key))
+			changed = append(changed, strconv.Quote(e.Key))
 		} else {
-			deleted = append(deleted, fmt.Sprintf("%q", e.Key))
+			deleted = append(deleted, strconv.Quote(e.Key))
 		}
 	}
 	for i, names := range [][]string{changed, deleted} {
-		if len(names) > 0 && len(names) <= maxKeys { // for more, the author needs a pattern
+		names = slices.Compact(slices.Sorted(slices.Values(names))) // one tick may judge the rules twice
+		if len(names) > had[i] && len(names) <= had[i]+maxKeys {    // for more, the author needs a pattern
 			lines = append(lines, []string{"change", "delete"}[i]+": ["+strings.Join(names, ", ")+"]")
 		}
 	}

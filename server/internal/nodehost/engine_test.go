@@ -92,6 +92,7 @@ func compareAuthoring(t *testing.T, node *Engine, module *host.Module) {
 	e := must(exercises.Folder{Name: "draft", FS: fstest.MapFS{
 		"exercise.yaml": {Data: []byte(`{version: 2, title: Draft, lesson: health, minutes: 5, level: 1,
  cluster: {members: 3}, files: [{from: task.md, to: note}], start: "cat note missing", fault: lab kill leader,
+ allow: {broken: {member: 1}},
  steps: [{id: done, title: Done, check: test -f done}]}`)},
 		"task.md":     {Data: []byte("Create `done`.\n")},
 		"solution.sh": {Data: []byte("touch done\n")},

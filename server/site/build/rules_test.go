@@ -12,9 +12,9 @@ func TestTaskRules(t *testing.T) {
 	if got := withRules(task, &grader.Spec{}); got != task {
 		t.Errorf("an exercise without a version has rules: %s", got)
 	}
-	got := withRules(task, &grader.Spec{Version: 2, Allow: grader.Allow{Change: []string{"/<b>/*"}}})
-	if strings.Count(got, "<li>") != 3 || !strings.Contains(got, "<code>/&lt;b&gt;/*</code>") {
-		t.Errorf("want three rules and an escaped pattern, got %s", got)
+	got := withRules(task, &grader.Spec{Version: grader.Version, Allow: grader.Allow{Change: []string{"/<b>/*"}}})
+	if strings.Count(got, "<li>") != 4 || !strings.Contains(got, "<code>/&lt;b&gt;/*</code>") {
+		t.Errorf("want four rules and an escaped pattern, got %s", got)
 	}
 	if indexed := withoutRules(got); indexed != task {
 		t.Errorf("the search index gets %s", indexed)

@@ -562,7 +562,7 @@ export interface MarkEvent extends Base<"mark"> {
 
 /** What failed in an exercise's own scripts. Only a traced exercise has these. */
 export interface ScriptEvent extends Base<"script"> {
-  readonly what: "start" | "fault" | "distraction" | "files" | "check" | "allow";
+  readonly what: "start" | "fault" | "distraction" | "files" | "check" | "allow" | "broken";
   readonly state?: "failed" | "misused" | "stopped";
   readonly body?: string;
   readonly n?: number;
@@ -571,6 +571,8 @@ export interface ScriptEvent extends Base<"script"> {
   readonly text?: string;
   readonly key?: string;
   readonly ok?: boolean;
+  /** Of damage: the machines at fault. */
+  readonly members?: readonly string[];
 }
 
 /** What the exit status of a line hides, in a terminal that runs a script with `--strict`. */

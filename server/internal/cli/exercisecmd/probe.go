@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/exercises"
+	"quorumlab/internal/readable"
 	"quorumlab/server/internal/attempts"
 	"quorumlab/server/internal/cli"
 	"quorumlab/server/internal/console"
@@ -212,18 +213,32 @@ func (p *probing) run(ctx context.Context, list []*probe.Attempt, jobs int) erro
 		close(found)
 	}()
 	surprises := p.follow(found, len(list))
-	if ctx.Err() != nil {
+	if ctx.Err() != nil && p.damage {
+		return errors.New("the probe was interrupted; fewer --seeds or exercises make it shorter")
+	} else if ctx.Err() != nil {
 		return errors.New("the probe was interrupted; a lower --attempts makes it shorter")
 	}
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
 		console.Count(len(list), "attempt"), expected(list), console.Count(surprises, "unexpected result"))
-	if harmless := len(slices.DeleteFunc(slices.Clone(list), func(a *probe.Attempt) bool { return !a.Harmless })); harmless > 0 {
-		fmt.Fprintf(p.progress, "note: in %s, the damage had no effect or was repaired\n", console.Count(harmless, "attempt"))
-	}
+	p.noteHarmless(list)
 	if surprises > 0 {
 		return &console.Failure{Text: "some attempts were graded incorrectly"}
 	}
 	return nil
+}
+
+// noteHarmless names the first few attempts that passed rightly, because they have tested nothing.
+func (p *probing) noteHarmless(list []*probe.Attempt) {
+	const named = 5
+	harmless := slices.DeleteFunc(slices.Clone(list), func(a *probe.Attempt) bool { return !a.Harmless })
+	if len(harmless) == 0 {
+		return
+	}
+	fmt.Fprintf(p.progress, "note: %s passed rightly, because the damage did not apply or the solution repaired it, such as:\n",
+		console.Count(len(harmless), "attempt"))
+	for _, a := range harmless[:min(len(harmless), named)] {
+		fmt.Fprintf(p.progress, "  %s: %s\n", a.Exercise.ID, readable.Text(a.Changes[0]))
+	}
 }
 
 // checkSolutions runs an author's setups and solutions with the seeds of the attempts, because the mutations of one

@@ -5,6 +5,7 @@ level: 1
 vary: {job: [nightly, weekly]}
 cluster: {members: 3}
 start: etcdctl put /jobs/first enabled
+allow: {broken: {member: 1}}
 
 steps:
   - id: written

@@ -10,17 +10,20 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// This file completes the audit's findings with the command that did the damage, and with the way back.
+// This file completes the audit's findings with the command that did the damage, and with the repair.
 
 // originOfMention returns the learner's latest change to a file that a cause names, or to the unit or manifest of its
 // program. An error from start-up code says no more than that about where it came from.
-func (a *audit) originOfMention(c cause) origin {
+func (s *survey) originOfMention(c cause) origin {
 	host := c.evidence.member
-	if a.Fleet.Named(host) == nil {
+	if s.Fleet.Named(host) == nil {
 		host = recording.Workstation
 	}
-	if c.kind == "cannot-start" && strings.Contains(c.clause, "by hand") {
-		return a.originOf(host, event.ChangedStart, c.subject)
+	switch {
+	case c.kind == "cannot-start" && strings.Contains(c.clause, "by hand"):
+		return s.originOf(host, event.ChangedStart, c.subject)
+	case c.kind == "cannot-start" && strings.Contains(c.clause, "not started it yet"): // that is nobody's mistake
+		return origin{}
 	}
 	var paths []string
 	for word := range strings.FieldsFuncSeq(c.lead+" "+c.clause, func(r rune) bool { return strings.ContainsRune(" `():,\"'", r) }) {
@@ -37,19 +40,19 @@ func (a *audit) originOfMention(c cause) origin {
 		isConfiguration := strings.HasPrefix(file, "/etc/") || strings.Contains(file, "/lib/")
 		return c.kind == "cannot-start" && isConfiguration && (strings.Contains(file, "/"+c.subject) || file+"/" == manifestDir)
 	}
-	journal := a.Fleet.Record.Since(a.startedAt)
+	journal := s.Fleet.Record.Since(s.startedAt)
 	for _, matches := range []func(string) bool{isNamed, isOfProgram} {
 		for _, entry := range slices.Backward(journal) {
 			if entry.Kind == changes.File && entry.Host == host && matches(entry.Name) {
-				return a.known(entry.Origin)
+				return s.known(entry.Origin)
 			}
 		}
 	}
 	return origin{}
 }
 
-// waysBack are the repairs that are the same on every machine, by the kind of cause. MACHINE stands for the machine.
-var waysBack = map[string]string{
+// repairs are the repairs that are the same on every machine, by the kind of cause. MACHINE stands for the machine.
+var repairs = map[string]string{
 	"power":         "Run `lab power MACHINE on`.",
 	kindSitePower:   "Restore the power with `lab site SITE on`.",
 	"site-link":     "Repair the link with `lab heal`.",
@@ -68,11 +71,13 @@ var waysBack = map[string]string{
 	"manifest":      "Put a valid manifest back.",
 	"stale-cache":   "Restart that API server.",
 	"no-leader":     "Start and connect a majority of the members.",
-	"ca-key":        "Put it back from a copy. Without one, start over.",
+	"key-lost":      "Move or copy it back. If it is gone, issue it again with `kubeadm init phase certs`, or for a CA, start over.",
+	"client-url":    "Correct its `--advertise-client-urls` or `--listen-client-urls`, and restart it.",
+	"probe":         "Correct the probes in its manifest.",
 }
 
-// wayBack returns a sentence that says how to repair a cause.
-func (a *audit) wayBack(c cause) string {
+// repairOf returns a sentence that says how to repair a cause.
+func (a *audit) repairOf(c cause) string {
 	host := c.evidence.member
 	hasOS := a.Fleet.Named(host) != nil
 	needsData := slices.Contains([]string{"data-lost", "wal-corrupt", "corrupt"}, c.kind) ||
@@ -81,6 +86,9 @@ func (a *audit) wayBack(c cause) string {
 	case isDown && !hasOS:
 		return fmt.Sprintf("Run `lab start %s`.", host)
 	case isDown && slices.ContainsFunc(auditedDaemons, func(d daemon) bool { return d.name == c.subject }):
+		if !a.Fleet.Named(host).Systemd.StartsAtBoot(c.subject) {
+			return fmt.Sprintf("Run `systemctl enable --now %s` there.", c.subject)
+		}
 		return fmt.Sprintf("Run `systemctl start %s` there.", c.subject)
 	case isDown:
 		return "Start it again."
@@ -91,7 +99,10 @@ func (a *audit) wayBack(c cause) string {
 	case c.kind == "firewall" && c.subject != "": // see survey.firewall
 		return fmt.Sprintf("Run `lab firewall %s %s accept`.", host, c.clause[strings.LastIndex(c.clause, " ")+1:])
 	case c.kind == "firewall":
-		return "Delete the rule with `iptables -D`."
+		if _, rule, isRule := strings.Cut(c.clause, "`-A "); isRule && !strings.Contains(rule, "…") {
+			return "Run `iptables -D " + rule[:strings.Index(rule, "`")] + "` there."
+		}
+		return "Change that with `iptables`."
 	case c.kind == "disk-full" && !hasOS:
 		return fmt.Sprintf("Run `lab disk %s ok`.", host)
 	case c.kind == "disk-full":
@@ -106,6 +117,13 @@ func (a *audit) wayBack(c cause) string {
 		return fmt.Sprintf("Run `chmod 600 %s`.", c.subject)
 	case c.kind == "cannot-start" && strings.Contains(c.clause, "is not enabled"):
 		return fmt.Sprintf("Run `systemctl enable %s` there.", c.subject)
+	case c.kind == "cannot-start" && strings.Contains(c.clause, "not started it yet"):
+		return "Wait a few seconds."
+	case c.kind == "cannot-start" && strings.Contains(c.clause, "no valid manifest") && strings.HasPrefix(c.subject, "kube-"):
+		phase := "kubeadm init phase control-plane " + strings.TrimPrefix(c.subject, "kube-")
+		return "Put a valid manifest back, or write a new one with " + code(phase) + "."
+	case c.kind == "cannot-start" && strings.Contains(c.clause, "the same Pod"):
+		return "Keep only the right file in that directory, and move the other out."
 	case c.kind == "cannot-start" && strings.Contains(c.clause, "by hand"):
 		return "Run it from an enabled service."
 	case needsData && len(a.seats) == 1:
@@ -113,11 +131,11 @@ func (a *audit) wayBack(c cause) string {
 	case needsData:
 		return fmt.Sprintf("Remove %s from the cluster, and add it again with an empty data directory.", host)
 	case c.kind == "cannot-start" && strings.Contains(c.clause, "no such file"):
-		return "Put the file back, from a copy or by creating it again."
-	case waysBack[c.kind] != "":
-		return strings.ReplaceAll(waysBack[c.kind], "MACHINE", host)
+		return "Move or copy the file back, or create it again."
+	case repairs[c.kind] != "":
+		return strings.ReplaceAll(repairs[c.kind], "MACHINE", host)
 	case c.kind == "tls" || strings.HasPrefix(c.kind, "certificate-"):
 		return "Put back a valid certificate and its key, or issue new ones."
 	}
-	return "Undo that change, or correct the configuration."
+	return "Correct the configuration."
 }
