@@ -83,7 +83,8 @@ func TestSealedTaskRestartsAnEditedService(t *testing.T) {
 func TestSealedTaskRefusesInputsThatCannotBeGraded(t *testing.T) {
 	spec := exerciseNamed(builtInExercises(t), "put-and-get").Spec.Seal("sealed")
 	spec.Steps = slices.Clone(spec.Steps)
-	spec.Steps[0].HoldMicros = (2*time.Hour - 12*time.Second).Microseconds() // leaves ten seconds for inputs
+	spec.Steps[0].HoldMicros = 0
+	spec.Steps[0].HoldMicros = (2*time.Hour - 10*time.Second).Microseconds() - spec.EndMicros() // leaves ten seconds for inputs
 	text, _ := json.Marshal(spec)
 	synctest.Test(t, func(t *testing.T) {
 		output := ""
@@ -130,8 +131,8 @@ func TestSealedIncident_slow(t *testing.T) {
 		sealedCase("recovered without the learner", selfHealing, "true", earns(0)),
 		sealedCase("solved", task, e.Solution, earns(4)),
 		sealedCase("repaired and escalated", task, repair+"lab escalate\n", earns(3)),
-		sealedCase("resolved without a repair", task, "lab resolve"+resolve, earns(1)),
-		sealedCase("powered off afterwards", task, e.Solution+"poweroff\n\n", earns(1)),
+		sealedCase("resolved without a repair", task, "lab resolve"+resolve, earns(0)),
+		sealedCase("powered off afterwards", task, e.Solution+"poweroff\n\n", earns(0)),
 	})
 }
 

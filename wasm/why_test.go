@@ -103,7 +103,7 @@ func TestWhyIsNoHintAfterPassing(t *testing.T) {
 		Steps: []grader.Step{{ID: "up", Title: "Up", Until: "m3.up"}},
 	}
 	hints := 0
-	for _, e := range whyRun(t, spec, "lab why", "lab start m3", "lab wait 3s; lab why") {
+	for _, e := range whyRun(t, spec, "lab why", "lab start m3", "lab wait 95s; lab why") { // the verdict waits 90 s for a command
 		if e.Type == event.Hint {
 			hints++
 		}
