@@ -1,4 +1,4 @@
-# stops at: five
+# stops at: two-down
 # m5 works through the connections that it dials, but no peer can dial it.
 etcdctl member add m4 --learner --peer-urls=http://10.0.0.14:2380 | grep ETCD_ > m4.env
 . ./m4.env
