@@ -13,8 +13,8 @@ steps:
   - id: leader-down
     title: Take the leader down
     until: >
-      fallen and not up(fallen) and survivors or
-      unmet("the leader must go down while both followers run. If a member is down, run `lab start all` first")
+      fallen and not up(fallen) and survivors if all([up(m) for m in members if m != fallen]) else
+      unmet("the leader must go down while both followers run. Run `lab start all` first")
     hints:
       - "`lab status` shows each member's role. In the diagram, the leader is the hexagon."
       - "`lab kill m2` kills m2, and `lab kill leader` kills the current leader."

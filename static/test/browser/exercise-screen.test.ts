@@ -32,7 +32,7 @@ test("one click in the catalog starts an exercise, whose message follows a mista
   await page.keyboard.type("f=$(lab status | awk '$3 == \"follower\" {print $1; exit}'); lab kill $f leader\n");
   await message("lost its quorum");
   await visit.type("sleep 11; lab start $f; lab until leader; sleep 2");
-  await message("The election took too long. Start all members");
+  await message("The two followers did not take over within 10 seconds");
   assert.doesNotMatch(await page.locator("#checklist").innerText(), /quorum/);
   assert.ok((await isInText(".task")) && (await isInText("#goals .steps")), "the task and the goals are in view");
   await page.getByRole("button", { name: "Hint" }).click();
