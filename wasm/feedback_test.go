@@ -61,11 +61,11 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 	}{
 		{"kill-the-leader/write-first", `no write to "name" since this step began (the one at 0:0`, true},
 		{"kill-the-leader/hand-over", "the two followers did not take over", false},
-		{"kill-the-leader/kill-all", "the leader must go down while both followers run", true},
+		{"kill-the-leader/kill-all", "the leader must go down while both followers run", false},
 		{"kill-the-leader/follower-first", "did not take over within 10 seconds. Run `lab start all`", true},
 		{"snapshot-restore/three-separate-clusters", "was not restored as one of three members", false},
 		{"split-six/wrote-after-healing", "Now the two groups of three are gone. Partition the network again", false},
-		{"kill-the-leader/kill-a-follower", "Run `lab start all` first", true},
+		{"kill-the-leader/kill-a-follower", "Run `lab start all` first", false},
 		{"split-six/three-groups-of-two", "the members form 3 groups of 2 (m1, m2 | m3, m4 | m5, m6). Now all", false},
 		{"stale-read/default-read-wrong-port", "through m3 went to the peer port", false},
 		{"pre-vote/too-short", " of the required 9.9 s. Now ", false},

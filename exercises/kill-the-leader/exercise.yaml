@@ -13,7 +13,7 @@ steps:
   - id: leader-down
     title: Take the leader down
     until: >
-      fallen and not up(fallen) and survivors if all([up(m) for m in members if m != fallen]) else
+      fallen and not up(fallen) if survivors or not fallen and all([up(m) for m in members]) else
       unmet("the leader must go down while both followers run. Run `lab start all` first")
     hints:
       - "`lab status` shows each member's role. In the diagram, the leader is the hexagon."
