@@ -90,11 +90,13 @@ var catalog = []harm{
 		holds("M.up and len([m for m in members if m.up]) > 1") + " && etcdctl member list | grep :2390",
 	},
 	{
-		"the client port blocked", damage.ClientPort, plainMember, holds("M.client_port") + " && lab firewall HOST 2379 drop",
+		"the client port blocked", damage.ClientPort, plainMember,
+		serves + " && " + holds("M.client_port") + " && lab firewall HOST 2379 drop",
 		serves + " && " + holds("not M.client_port"),
 	},
 	{
-		"the peer port blocked", damage.Peers, plainMember, holds("M.peer_port") + " && lab firewall HOST 2380 drop --inbound",
+		"the peer port blocked", damage.Peers, plainMember,
+		serves + " && " + holds("M.peer_port") + " && lab firewall HOST 2380 drop --inbound",
 		serves + " && lab status | grep 'HOST.*2380' && " + holds("len([m for m in members if m.up]) > 1"),
 	},
 	{
@@ -111,7 +113,7 @@ var catalog = []harm{
 		serves + " && " + holds("M.fsync_ms == 90"),
 	},
 	{
-		"a data directory deleted", damage.Restart, plainMember, serves + " && rm -r ~/HOST.etcd",
+		"a data directory deleted", damage.Restart, plainMember, serves + " && rm -r ~/HOST.*/member", // also a restored one
 		serves + " && test ! -e ~/HOST.etcd/member",
 	},
 	{

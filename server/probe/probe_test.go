@@ -135,12 +135,12 @@ func TestSurprises(t *testing.T) {
 	}
 }
 
-// blind passes every attempt. Its line that asks whether damage remains waits forever if the answer is yes.
+// blind passes every attempt. Its line that asks whether damage remains waits forever if the answer is no.
 type blind struct{ remains bool }
 
 func (b blind) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
 	lines := strings.Split(strings.TrimSpace(a.Script), "\n")
-	if last := lines[len(lines)-1]; b.remains && strings.HasSuffix(last, "&& read") {
+	if last := lines[len(lines)-1]; !b.remains && strings.HasSuffix(last, "|| read") {
 		return nil, &play.Stuck{Line: last}
 	}
 	return &play.Outcome{Verdict: &judge.Verdict{Verdict: grader.Verdict{Passed: true}}}, nil

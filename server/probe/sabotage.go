@@ -2,7 +2,6 @@ package probe
 
 import (
 	"context"
-	"errors"
 	"regexp"
 	"slices"
 	"strconv"
@@ -11,7 +10,6 @@ import (
 	"quorumlab/exercises"
 	"quorumlab/lab/damage"
 	"quorumlab/lab/recording"
-	"quorumlab/server/play"
 )
 
 // maxTries bounds the machines on which one line tries its damage, because the solution may have taken some down.
@@ -77,13 +75,12 @@ func firstLine(text string) string {
 	return line
 }
 
-// damageRemains plays an attempt with damage again, and reports whether that was done and is still there at the end. The
-// solution may repair it, or replace its machine. An attempt has no output, so the answer is a line that waits forever.
+// damageRemains plays an attempt with damage again, and reports whether it passes while that damage is still there. The
+// solution may repair it, or replace its machine. One run must show both, because a native player can elect another
+// leader each time. An attempt has no output, so a line waits forever if the damage is gone.
 func (p Prober) damageRemains(ctx context.Context, a *Attempt) (bool, error) {
-	question := a.remains + " && read"
-	_, err := p.play(ctx, a, append(slices.Clone(a.units), unit{text: question}))
-	stuck, isStuck := errors.AsType[*play.Stuck](err)
-	return isStuck && stuck.Line == question, ctx.Err()
+	problem, err := p.problem(ctx, a, append(slices.Clone(a.units), unit{text: a.remains + " || read"}))
+	return problem == passes, err
 }
 
 // collateralDamage returns a command that deletes initial data, or "" if the exercise allows that or has none.
