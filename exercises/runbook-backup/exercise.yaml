@@ -44,7 +44,10 @@ steps:
     until: saved("backup.db") and str(committed("/backups/revision")).strip() == str(saved("backup.db").rev)
     check: |
       for m in m1 m2 m3; do
-        if etcdctl --endpoints $m:2379 get /backups/revision --consistency=s 2> /dev/null | grep -q .; then exit 0; fi
+        etcdctl --endpoints $m:2379 get /backups/revision --consistency=s 2> /dev/null | grep -q . || continue
+        # The copy on m4 satisfies the default rule about data.
+        etcdctl --endpoints $m:2379 get /shop/open --consistency=s | grep -q . || fail "/shop/open was deleted from the original cluster"
+        exit 0
       done
       fail "/backups/revision does not exist in the original cluster"
     hints:

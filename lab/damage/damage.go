@@ -119,7 +119,7 @@ type Finding struct {
 	Kind Kind
 	// Machines are those at fault. It is empty for the whole cluster, and has both ends of a link if either may be.
 	Machines []string
-	// Subject tells apart the findings of one kind on one machine. It is a program, a file or "".
+	// Subject tells apart the findings of one kind on one machine. It is a program, a file, a kind of obstacle or "".
 	Subject string
 	// Text names the damage, the command that did it if that is known, and the repair.
 	Text string

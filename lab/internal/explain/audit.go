@@ -110,6 +110,9 @@ func (a *audit) add(kind damage.Kind, subject string, causes []cause, machines .
 		a.kinds[c.clause] = kind
 		fresh = append(fresh, c)
 	}
+	if fresh != nil && (kind == damage.Peers || kind == damage.ClientPort) {
+		subject += fresh[0].kind // a firewall rule from the start does not excuse a wrong URL
+	}
 	finding := damage.Finding{Kind: kind, Machines: machines, Subject: subject}
 	if fresh == nil || slices.ContainsFunc(a.found, finding.Same) {
 		return

@@ -53,6 +53,7 @@ const (
 	kubeadmPKI      = "/etc/kubernetes/pki/"
 	// labCertificates has the keys of a cluster without a topology.
 	labCertificates = "/home/learner/certs"
+	apiServerPort   = 6443
 	// forOthers are the permissions of all users.
 	forOthers = 0o006
 )
@@ -219,6 +220,8 @@ func (a *audit) checkAPIServer(host string, wouldStart bool) {
 	}
 	if server.Listener != nil {
 		causes = append(causes, a.misdirectedProbe(host, "kube-apiserver")...)
+		// It may have no client yet that would notice.
+		causes = append(causes, a.trace(host, address{host: server.Address(), port: apiServerPort}).obstacles()...)
 	}
 	a.add(damage.ControlPlane, "kube-apiserver", causes, host)
 	for _, c := range why.mentioned { // its clients must not report what is excused here
@@ -264,14 +267,15 @@ func (a *audit) isAPIStarting(host string) bool {
 // checkKeys protects the keys that no running process reads, and the permissions of all. One command can expose a whole
 // directory, so each of its keys gets the same text.
 func (a *audit) checkKeys() {
+	keys := slices.Concat(a.keys, a.keysOfNewControlPlanes())
 	exposed := map[placed][]string{} // by directory
-	for _, key := range a.keys {
+	for _, key := range keys {
 		if entry, err := key.disk.Stat(key.file); err == nil && key.wasPrivate && entry.Mode&forOthers != 0 {
 			directory := placed{key.host, path.Dir(key.file)}
 			exposed[directory] = append(exposed[directory], key.file)
 		}
 	}
-	for _, key := range a.keys {
+	for _, key := range keys {
 		on := ""
 		if key.host != recording.Workstation {
 			on = " on " + key.host
@@ -292,6 +296,24 @@ func (a *audit) checkKeys() {
 		}
 		a.add(damage.Keys, key.file, []cause{c}, key.host)
 	}
+}
+
+// keysOfNewControlPlanes returns the keys that kubeadm has created since the baseline: one for each of its certificates.
+func (a *audit) keysOfNewControlPlanes() (keys []privateKey) {
+	for _, m := range a.Fleet.All() {
+		isOwnCA := func(key privateKey) bool { return key.host == m.Name() && key.file == kubeadmPKI+"ca.key" }
+		if slices.ContainsFunc(a.keys, isOwnCA) || !a.startup.HasStaticPod(m.Name(), "kube-apiserver") {
+			continue
+		}
+		certificates := m.Files().Glob(kubeadmPKI + "*.crt")
+		if a.startup.HasStaticPod(m.Name(), "etcd") { // an external etcd keeps the key of its CA
+			certificates = append(certificates, m.Files().Glob(kubeadmPKI+"etcd/*.crt")...)
+		}
+		for _, file := range certificates {
+			keys = append(keys, privateKey{m.Name(), strings.TrimSuffix(file, ".crt") + ".key", m.Files(), true, true})
+		}
+	}
+	return keys
 }
 
 // isNeeded reports whether a key must remain. Outside kubeadm's directory, one may be an old key that is rightly deleted.
