@@ -132,7 +132,7 @@ func TestMistakesAreToldBeforeItListens_slow(t *testing.T) {
 		{lesson, "order: 1", "order: first", lesson + ":4: front matter: expected an integer, not \"first\""},
 		{lesson, "exercise: save", "exercise: safe", lesson + `:1: exercise: unknown exercise "safe-before-you-break"`},
 		{exercise, "lesson: our-backups", "lesson: backups", exercise + `:2: lesson: unknown lesson "backups"`},
-		{exercise, "quorum_lost", "quorum_lots", exercise + ":21:11: unknown name quorum_lots; did you mean quorum_lost?"},
+		{exercise, "quorum_lost", "quorum_lots", exercise + ":22:11: unknown name quorum_lots; did you mean quorum_lost?"},
 	} {
 		dir := brokenCourse(t, test.file, test.old, test.changed)
 		for _, args := range [][]string{{"serve", "--addr", "127.0.0.1:0"}, {"site", "--out", filepath.Join(t.TempDir(), "public")}} {
