@@ -89,7 +89,8 @@ func TestAMemberThatMayBeDownMustBeAbleToReturn(t *testing.T) {
 	const stop, finish = "lab stop m3\n", "touch /tmp/done\n"
 	checkAttempts(t, 1, []attemptCase{
 		auditCase("only down", e, stop+finish),
-		auditCase("a wrong peer URL", e, update+stop+finish, "10.0.0.13:2390"),
+		auditCase("a wrong peer URL", e, update+stop+finish, "10.0.0.13:2390", "you ran `etcdctl member update"),
+		auditCase("a wrong peer URL of a running member", e, update+finish, "10.0.0.13:2390", "you ran `etcdctl member update"),
 		auditCase("wiped", e, stop+"lab wipe m3\n"+finish, "data directory of m3"),
 		auditCase("a full disk", e, stop+"lab disk m3 full\n"+finish, "disk of m3"),
 		auditCase("a second one, later", e, stop+"sleep 1\nlab stop m1\n"+finish, "Run `lab start m1`"),

@@ -12,8 +12,8 @@ import (
 
 // This file completes the audit's findings with the command that did the damage, and with the repair.
 
-// originOfMention returns the learner's latest change to a file that a cause names, or to the unit or manifest of its
-// program. An error from start-up code says no more than that about where it came from.
+// originOfMention returns the learner's latest change to a peer URL or a file that a cause names, or to the unit or
+// manifest of its program. An error from start-up code says no more than that about where it came from.
 func (s *survey) originOfMention(c cause) origin {
 	host := c.evidence.member
 	if s.Fleet.Named(host) == nil {
@@ -41,6 +41,12 @@ func (s *survey) originOfMention(c cause) origin {
 		return c.kind == "cannot-start" && isConfiguration && (strings.Contains(file, "/"+c.subject) || file+"/" == manifestDir)
 	}
 	journal := s.Fleet.Record.Since(s.startedAt)
+	for _, entry := range slices.Backward(journal) {
+		isUpdate := entry.Kind == changes.Member && entry.Old.Exists && entry.Old.Text != entry.New.Text
+		if c.kind == "peer-url" && isUpdate && strings.Contains(c.clause, parseAddress(entry.New.Text).String()) {
+			return s.known(entry.Origin)
+		}
+	}
 	for _, matches := range []func(string) bool{isNamed, isOfProgram} {
 		for _, entry := range slices.Backward(journal) {
 			if entry.Kind == changes.File && entry.Host == host && matches(entry.Name) {
