@@ -439,7 +439,7 @@ func (g *Grader) current() string {
 // giveUp fails whatever is not decided and ends the attempt.
 func (g *Grader) giveUp() {
 	if last := g.steps[len(g.steps)-1]; !slices.ContainsFunc(g.steps, func(s *step) bool { return s.state != Passed }) {
-		last.state, last.withheld, last.seen = Active, true, "a rule was broken" // before the final check
+		last.state, last.withheld, last.seen = Active, true, endedByRule // before the final check
 	}
 	for _, s := range g.steps {
 		if s.state != Passed && s.state != Failed {

@@ -22,6 +22,7 @@ const (
 	hiddenProblem  = "the cluster responds, but the incident is not fully repaired"
 	notLasting     = "the cluster responds, but the repair would not survive a reboot"
 	escalatedEarly = "you escalated before the repair was verified"
+	endedByRule    = "a rule was broken"
 
 	unrepairedDiagnosis = " A diagnosis earns its point only together with the repair."
 	undiagnosedRecovery = "the cluster recovered automatically, which counts only if you name the cause correctly"
@@ -254,6 +255,8 @@ func (g *Grader) endIncident(problem string) {
 		g.reportStep(g.steps[0], Failed, outcome.Diagnosis)
 	}
 	switch {
+	case len(g.broken) > 0 && g.broken[len(g.broken)-1].Text == problem: // the verdict has that text as a violation
+		g.reportStep(g.steps[1], Failed, endedByRule)
 	case problem != "":
 		g.reportStep(g.steps[1], Failed, problem)
 	case g.spec.Sealed && spec.SelfHealing && !outcome.Correct:

@@ -19,11 +19,11 @@ type incidentRun struct {
 	findings []string
 }
 
-func newIncidentRun(t *testing.T) *incidentRun {
+func newIncidentRun(t *testing.T, rules ...Never) *incidentRun {
 	machines := []string{"a", "b", "c"}
 	r := &incidentRun{t: t, serving: true, fakeCluster: fakeCluster{flags: map[string]bool{"repaired": true}}}
 	spec := &Spec{
-		ID: "x", Title: "X", Version: Version, AnyOrder: true,
+		ID: "x", Title: "X", Version: Version, AnyOrder: true, Never: rules,
 		Incident: &Incident{Causes: []Cause{{ID: "cause"}}, Reboot: machines},
 		Steps: []Step{
 			{ID: DiagnosisStep, Until: "False", Points: 1},
@@ -161,5 +161,17 @@ func TestFailedRebootWaitsForTheNextResolve(t *testing.T) {
 	r.expect(escalatedEarly, "a", "a")
 	if v := r.Verdict(); !v.Complete || v.Points != 0 || !strings.Contains(v.Steps[0].Seen, unrepairedDiagnosis) {
 		t.Errorf("got %+v, want nothing for a correct diagnosis without a repair", v)
+	}
+}
+
+func TestAFatalRuleOfAnIncidentIsReportedOnce(t *testing.T) {
+	r := newIncidentRun(t, Never{When: "not any([m.up for m in members])", Say: "All are down.", Fatal: true})
+	for _, name := range []string{"a", "b", "c"} {
+		r.observe(event.Event{Type: event.Member, Member: name, State: "down"})
+	}
+	r.wait(1)
+	v := r.Verdict()
+	if !v.Complete || len(v.Violations) == 0 || v.Violations[0].Text != "All are down." || v.Steps[1].Seen != endedByRule {
+		t.Errorf("got %+v, want the rule's message only as a violation", v)
 	}
 }
