@@ -36,8 +36,8 @@ Object.assign(globalThis, {
   document: { addEventListener: () => undefined, hidden: false },
   requestAnimationFrame: () => 0,
   addEventListener: (type: string, act: () => void) => heard.set(type, act),
-  location: { pathname: "/lab/", search: "" },
-  history: { state: null, replaceState: (_: unknown, __: string, address: string) => addresses.push(address) },
+  location: { href: "https://lab.example/lab/#run=1.x" },
+  history: { state: null, replaceState: (_: unknown, __: string, address: URL) => addresses.push(address.href) },
 });
 mock.method(performance, "now", () => 0); // or a slow save would delay the next one
 const { Lab } = await import("../src/page/lab.ts");
@@ -61,14 +61,13 @@ function page(local: Shelf, session: Shelf) {
     say({ type: "status", phase: "paused", tick, now: tick * 10_000, speed: 0, actual: 0, behind: false, ahead: 0, memoryBytes: 0 });
   };
   const begin = (): void => {
-    keeper.letGo();
     lab.runs.start({ world: { members: 3 }, seed: 1 });
     stand(90);
   };
   return { lab, keeper, pass, stand, begin };
 }
 
-const linesOf = (found: ReturnType<InstanceType<typeof Keeper>["findHere"]>): string[] | null =>
+const linesOf = (found: ReturnType<InstanceType<typeof Keeper>["latest"]>): string[] | null =>
   found === null ? null : found.kept.run.recording.inputs.map(([, input]) => ("text" in input ? input.text : input.type));
 
 test("what enters is kept at once; a world in which nothing was done is not", () => {
@@ -78,7 +77,7 @@ test("what enters is kept at once; a world in which nothing was done is not", ()
   first.pass(200);
   assert.equal(local.length, 0);
   first.pass(210, line(205, "ls"));
-  assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["ls"]);
+  assert.deepEqual(linesOf(page(local, session).keeper.latest()), ["ls"]);
 });
 
 test("an input from before the first prompt is saved without delay, although another run was just saved", () => {
@@ -98,7 +97,7 @@ test("a run that came back is kept under one entry, and the page that closes kee
   first.begin();
   first.pass(210, line(205, "ls"));
   const again = page(local, session);
-  const found = again.keeper.findHere([]) ?? assert.fail("nothing is found");
+  const found = again.keeper.latest() ?? assert.fail("nothing is found");
   again.keeper.goOn(found);
   again.lab.runs.comeBack(found.kept.run, found.kept.branches);
   heard.get("pagehide")?.(); // while it is being replayed
@@ -107,7 +106,7 @@ test("a run that came back is kept under one entry, and the page that closes kee
   again.pass(222);
   heard.get("pagehide")?.();
   assert.equal(local.length, 1);
-  const { kept } = page(local, session).keeper.findHere([]) ?? assert.fail("nothing is found");
+  const { kept } = page(local, session).keeper.latest() ?? assert.fail("nothing is found");
   assert.deepEqual([kept.draft, kept.run.recording.ticks], ["etcdctl pu", 222]);
 });
 
@@ -119,11 +118,12 @@ test("who starts over does not find the run before; another tab keeps its own", 
   const own = page(local, mine);
   own.begin();
   own.pass(210, line(205, "mine"));
-  assert.deepEqual(linesOf(page(local, theirs).keeper.findHere([])), ["theirs"]);
+  assert.deepEqual(linesOf(page(local, theirs).keeper.latest()), ["theirs"]);
   Object.assign(globalThis, { sessionStorage: mine });
   own.begin();
-  assert.equal(page(local, mine).keeper.findHere([]), null);
-  assert.deepEqual(linesOf(page(local, theirs).keeper.findHere([])), ["theirs"]);
+  own.keeper.save();
+  assert.equal(page(local, mine).keeper.choose({ returning: true }).is, "fresh");
+  assert.deepEqual(linesOf(page(local, theirs).keeper.latest()), ["theirs"]);
 });
 
 test("somebody else's run is kept once one has gone on with it, and then the address is not that of theirs", () => {
@@ -137,8 +137,8 @@ test("somebody else's run is kept once one has gone on with it, and then the add
   heard.get("pagehide")?.();
   assert.deepEqual([local.length, addresses.length], [0, 0]);
   reader.pass(170, line(165, "mine"));
-  assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["theirs", "mine"]);
-  assert.deepEqual(addresses, ["/lab/"]);
+  assert.deepEqual(linesOf(page(local, session).keeper.latest()), ["theirs", "mine"]);
+  assert.deepEqual(addresses, ["https://lab.example/lab/"]);
 });
 
 /** A page whose editor has unsaved text. */
@@ -153,7 +153,7 @@ function editing(local: Shelf, session: Shelf, text: string) {
 
 function reloaded(local: Shelf, session: Shelf) {
   const opened = page(local, session);
-  const { run, branches } = opened.keeper.findHere([])?.kept ?? assert.fail("nothing is found");
+  const { run, branches } = opened.keeper.latest()?.kept ?? assert.fail("nothing is found");
   opened.lab.runs.comeBack(run, branches);
   opened.stand(run.recording.ticks, ...run.recording.inputs);
   return opened;
@@ -206,7 +206,7 @@ test("a draft that does not fit is reported, and does not cost the run", () => {
   const { keeper, pass } = editing(local, session, "x".repeat(1000));
   pass(220, line(215, "ls"));
   assert.deepEqual([keeper.save(), keeper.editorDraft("a")?.length], [false, 1000]);
-  assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["vi a", "ls"]);
+  assert.deepEqual(linesOf(page(local, session).keeper.latest()), ["vi a", "ls"]);
 });
 
 test("erased drafts are gone, also from a page that is still open, and their runs stay", () => {
@@ -216,5 +216,5 @@ test("erased drafts are gone, also from a page that is still open, and their run
   assert.doesNotMatch([...local.texts.values()].join(), /secret/);
   keeper.save();
   assert.doesNotMatch([...local.texts.values()].join(), /secret/);
-  assert.deepEqual(linesOf(page(local, session).keeper.findHere([])), ["vi a"]);
+  assert.deepEqual(linesOf(page(local, session).keeper.latest()), ["vi a"]);
 });

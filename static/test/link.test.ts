@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { FORMAT, type Recording } from "../src/core/recording.ts";
-import { linkTo, readFragment } from "../src/page/share/link.ts";
+import { linkTo, momentOf, readFragment } from "../src/page/share/link.ts";
 
 const recording: Recording = {
   format: FORMAT,
@@ -54,4 +54,9 @@ test("a link that is cut off is refused, and so is one that unpacks to more than
   const link = await linkTo("https://lab.example/", { recording: bomb, at: null });
   assert.ok(link.length < 20_000);
   await assert.rejects(readFragment(new URL(link).hash), /size limit/);
+});
+
+test("a link ends at the instant that the sender sees, but after the last input", () => {
+  const ticksAt = (micros: number): number => momentOf(recording, micros).ticks;
+  assert.deepEqual([ticksAt(4_115_000), ticksAt(2_000_000), ticksAt(9_000_000)], [412, 301, 500]);
 });

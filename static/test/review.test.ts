@@ -324,7 +324,7 @@ test("unfinished work is a running exam, or else the latest run that is neither 
       lab: "a".repeat(64),
       world: { members: 3 },
       seed: 7,
-      inputs: [],
+      inputs: [[saved % 7, { type: "line", session: 1, text: `echo ${saved}` }]] as const,
       ticks: 9,
       ...named,
     };
@@ -332,7 +332,7 @@ test("unfinished work is a running exam, or else the latest run that is neither 
     shelf.setItem(entryOf(place, saved), writeRun({ saved, run, branches: [], draft: "", over }));
   };
   const found = (now = day(1), erased = 0) =>
-    unfinishedOf(outline, standing, { shelf, scoped: (name) => name, erased }, now)?.is;
+    unfinishedOf(outline, standing, { shelf, scoped: (name) => name, learner: "", erased }, now)?.is;
   save("b", day(0, 1));
   assert.equal(found(), undefined, "a lesson that was read");
   save("c", day(0, 2));

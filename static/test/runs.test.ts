@@ -7,13 +7,15 @@ import { replay } from "../src/core/host.ts";
 import type { Reply } from "../src/core/protocol.ts";
 import { FORMAT, type Recording } from "../src/core/recording.ts";
 import { Journal } from "../src/page/runs/journal.ts";
-import { entryOf, keep, type KeptRun, makeRoom, newest, readRun, type Shelf, writeRun } from "../src/page/runs/store.ts";
+import { entryOf, keep, type KeptRun, makeRoom, readRun, type Shelf, storedRuns, writeRun } from "../src/page/runs/store.ts";
 import { Session } from "../src/worker/session.ts";
 import { realLab } from "./labs.ts";
 
 const recording: Recording = { format: FORMAT, lab: "ab".repeat(32), world: { members: 3 }, seed: 7, inputs: [[100, { type: "line", session: 1, text: "ls" }]], ticks: 200 };
 const run = { id: 2, from: 1_000_000, recording };
 const kept = (saved: number, draft = ""): KeptRun => ({ saved, run, branches: [{ id: 1, from: 0, recording }], draft, over: false });
+
+const newest = (shelf: Shelf, place: string): string | null => storedRuns(shelf, [place])[0]?.name ?? null;
 
 /** A browser's storage with room for so many characters. */
 class Room implements Shelf {
@@ -62,10 +64,10 @@ test("two pages of one place have an entry each; the one written last is found",
   const shelf = new Room();
   const [mine, theirs] = [entryOf("sandbox", 1_000), entryOf("sandbox", 1_000)];
   assert.notEqual(mine, theirs);
-  keep(shelf, "sandbox", mine, writeRun(kept(1)));
-  keep(shelf, "sandbox", theirs, writeRun(kept(2)));
+  keep(shelf, mine, writeRun(kept(1)));
+  keep(shelf, theirs, writeRun(kept(2)));
   assert.equal(newest(shelf, "sandbox"), theirs);
-  keep(shelf, "sandbox", mine, writeRun(kept(3)));
+  keep(shelf, mine, writeRun(kept(3)));
   assert.equal(newest(shelf, "sandbox"), mine);
   assert.equal(newest(shelf, "sandbox?members=5"), null);
 });
@@ -75,14 +77,17 @@ test("without room the runs go that were left longest ago, and never progress", 
   const shelf = new Room(4 * size);
   shelf.setItem("quorumlab.progress", "p".repeat(size));
   shelf.setItem("quorumlab.recording.quorum", JSON.stringify(recording));
-  keep(shelf, "a", entryOf("a", 1), writeRun(kept(20)));
-  keep(shelf, "b", entryOf("b", 1), writeRun(kept(10)));
-  assert.ok(keep(shelf, "c", entryOf("c", 1), writeRun(kept(30))));
-  assert.ok(keep(shelf, "d", entryOf("d", 1), writeRun(kept(40))));
+  keep(shelf, entryOf("a", 1), writeRun(kept(20)));
+  keep(shelf, entryOf("b", 1), writeRun(kept(10)));
+  assert.ok(keep(shelf, entryOf("c", 1), writeRun(kept(30))));
+  assert.ok(keep(shelf, entryOf("d", 1), writeRun(kept(40))));
   assert.deepEqual([newest(shelf, "quorum"), newest(shelf, "b")], [null, null]);
   assert.ok(newest(shelf, "a") !== null && newest(shelf, "d") !== null);
-  assert.equal(keep(shelf, "e", entryOf("e", 1), "x".repeat(5 * size)), false);
-  assert.equal(makeRoom(shelf), false);
+  const before = new Map(shelf.texts);
+  assert.equal(keep(shelf, entryOf("e", 1), "x".repeat(5 * size)), false);
+  assert.deepEqual(shelf.texts, before, "a run that can never fit costs no other");
+  while (makeRoom(shelf));
+  assert.equal(shelf.length, 1);
   assert.equal(shelf.getItem("quorumlab.progress")?.length, size);
 });
 

@@ -50,7 +50,6 @@ function page(of = config) {
   const world = new Lab(seal, new Labs(lab));
   const keeper = new Keeper(world, "exam");
   const begin = ({ world: members, seed, exercise: source }: Own): void => {
-    keeper.letGo();
     world.runs.start({ world: members, seed, exercise: source });
   };
   const exam = new Exam(of, world, seal, keeper, { begin, resume: (recording) => world.runs.resume(recording), watch: () => undefined, play: () => undefined });

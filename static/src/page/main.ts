@@ -1,7 +1,7 @@
 /** The lab of a lesson, an exercise or the sandbox: finds its parts in the document and joins them. lesson.ts fetches this once the text can be read. */
 
 import { Fragment, h, render } from "preact";
-import { computed, effect, signal } from "@preact/signals";
+import { effect, signal } from "@preact/signals";
 import { bindRunButtons, ONE_PANE } from "./blocks.ts";
 import { type ExerciseConfig, exerciseOf, type LabConfig, readConfig } from "./config.ts";
 import { ask } from "./course/dialog.ts";
@@ -9,7 +9,7 @@ import { keepOffline } from "./course/offline.ts";
 import { removeOutput, runInPlace } from "./course/output.tsx";
 import { Playback } from "./course/playback.ts";
 import { PlayBar } from "./course/playbar.tsx";
-import { type BlockObserver, type Ran, Runner } from "./course/runner.ts";
+import { type BlockObserver, linesOf, type Ran, Runner } from "./course/runner.ts";
 import { learner } from "./course/learner.ts";
 import { cameBack, cameFromExercise, forwardTo } from "./course/forward.ts";
 import { type Own, ownOf, showOwnTasks, showVariant, solutionOf, variantsOf } from "./course/variants.ts";
@@ -37,10 +37,13 @@ import { bindTimeKeys, TimeBar, TimeEnd, TimeNote } from "./panels/timebar.tsx";
 import { bindControls, showAllControls } from "./panels/visibility.ts";
 import { PreludeTransport } from "./prelude.ts";
 import type { RunbookActions } from "./runbook/runbook.tsx";
+import { anybody } from "./runs/choose.ts";
 import { type Found, Keeper } from "./runs/keeper.ts";
-import { exercisePlace, formerPlaces, runsOf } from "./runs/places.ts";
+import { exercisePlace, formerPlaces } from "./runs/places.ts";
 import type { Fresh } from "./runs/runs.ts";
 import { SharedRun } from "./runs/shared.tsx";
+import type { Received } from "./runs/store.ts";
+import { courseId, visitorOf } from "./runs/visitor.ts";
 import { Welcome } from "./runs/welcome.tsx";
 import { tellAround } from "./share/embedding.ts";
 import { Sharing } from "./share/sharing.ts";
@@ -53,6 +56,7 @@ import { Gestures } from "./stage/gestures.ts";
 import { Projector } from "./stage/projector.ts";
 import { Stage } from "./stage/stage.ts";
 import { Undo } from "./stage/undo.ts";
+import { at } from "./site.ts";
 import { bindSteps } from "./steps/bind.ts";
 import { bindPlace } from "./steps/place.ts";
 import { strings } from "./strings.ts";
@@ -92,15 +96,12 @@ class Bench {
   private playback: Playback | null = null;
   readonly keeper: Keeper;
   private readonly workshop: WorkshopLesson | null = null;
-  /** A finished run of an earlier visit, while it is offered. */
-  private readonly offered = signal<Found | null>(null);
-  /** The last run that was opened came from a link, a file or a gradebook. */
-  private readonly shared = signal(false);
-  private readonly showsShared = computed(() => this.shared.value && this.keeper.looking.value);
   /** The first run is shown. It would replace an exercise that was started earlier. */
   private readonly arrived = signal(false);
   /** Counts started exercises. Input that waits for the lab is not meant for one that starts later. */
   private exercisesStarted = 0;
+  /** Shows a run that the learner has chosen under Runs. */
+  reopen = (found: Found): void => this.comeBack(found);
   /** The world that the page begins with, and again when the learner starts over. */
   private choice: Choice;
   private readonly furnishings: readonly (() => void)[];
@@ -115,6 +116,7 @@ class Bench {
   ) {
     this.keeper = new Keeper(this.lab, placeOf(config));
     this.keeper.startsOnArrival = config.task !== undefined;
+    describeVisitor(this.keeper, config);
     const explainer = new Explainer(lab, { allowed, isGuest: (recording) => this.keeper.isGuest(recording) });
     lab.explainer = explainer;
     if (inRoom() && (config.lesson ?? config.task) !== undefined && presentationPath() === "") {
@@ -133,7 +135,7 @@ class Bench {
         undo.undo();
       }
     });
-    this.sharing = new Sharing(this.lab, (...run) => (takenAlong() ? this.resume(run[0]) : this.openShared(...run)), config);
+    this.sharing = new Sharing(this.lab, (...run) => this.openShared(...run), config);
     if (config.checker && config.exam === undefined && !config.causes && !config.live) {
       const run = (script: string): void => {
         void this.run(script);
@@ -149,24 +151,22 @@ class Bench {
     bindEvidence(dock, layout);
     bindControls(lab);
     const returning = {
-      offered: this.offered,
-      openOffered: () => this.openOffered(),
+      received: this.keeper.received,
       goOn: () => {
         this.lab.play();
         this.focusTerminal();
       },
-      startOver: () => void this.startOver(),
-      focusTerminal: () => this.focusTerminal(),
+      startOver: hasRestartButton(config) ? null : () => void this.startOver(),
     };
-    const sharedRun = { lab, shown: this.showsShared, displayed: exerciseOf(config)?.id };
+    const sharedRun = { lab, received: this.keeper.received, leave: () => void this.leaveShared(), displayed: exerciseOf(config)?.id };
     render(h(Overlay, { lab: this.lab, coming: prelude.coming }), part("overlay"));
     this.furnishings = [
       () => render(h(StageHead, { lab: this.lab, tool: gestures.tool, undo }), part("stage-head")),
       () => render(h(TimeBar, { lab: this.lab }), part("timebar")),
       () => render(h(TimeEnd, { lab: this.lab, share: () => void this.sharing.dialog(), projector }), part("time-end")),
       () => render(h(DockTabs, { dock }, h(DockTools, { dock, layout })), part("dock-tabs")),
-      () => render(h(CompactDiagram, { lab, layout, openMenu: (...at) => this.menu.show(...at) }), part("stage-compact")),
-      () => render(h(Fragment, null, h(SharedRun, sharedRun), h(Welcome, { lab: this.lab, returning }), h(LookBack, { lab: this.lab, wentOn: () => this.focusTerminal() })), part("lookback")),
+      () => render(h(CompactDiagram, { lab, layout, openMenu: (...place) => this.menu.show(...place) }), part("stage-compact")),
+      () => render(h(Fragment, null, h(SharedRun, sharedRun), h(Welcome, { lab: this.lab, returning }), h(LookBack, { host: this, wentOn: () => this.focusTerminal() })), part("lookback")),
       () => render(h(EvidenceCaption, { lab, wentOn: (typing) => this.focusTerminal(typing) }), part("evidence")),
       () => bindWalks({ lab, stage, area: part("lab"), focusTerminal: () => this.focusTerminal(true) }, explainer),
       () => render(h(TimeNote, { lab: this.lab }), part("time-note")),
@@ -190,27 +190,28 @@ class Bench {
     }
   }
 
-  /** enter begins where the learner was, or with a fresh world. A run that has come to its end is offered, and shown at once only if the page was left a moment ago. */
-  private async enter(): Promise<void> {
-    const found = this.findRun();
-    if (found === null || this.lab.labs.of(found.kept.run.recording.lab) === null) {
+  /** Shows the stored run that choose.ts selects, or a fresh one. A workshop's server may have a later one. */
+  private async enter(returning: boolean): Promise<void> {
+    const { script, linked } = this.choice;
+    const opening = this.keeper.choose({ returning, scriptLines: linked ? linesOf(script).length : 0 });
+    const found = opening.is === "stored" && this.lab.labs.of(opening.found.kept.run.recording.lab) ? opening.found : null;
+    if (found?.kept.received === undefined && (await this.workshop?.restore())) {
+      return;
+    }
+    if (found === null) {
       await this.startFresh();
-    } else if (found.kept.over && !cameBack()) {
-      await this.startFresh();
-      this.offered.value = found;
     } else {
       this.comeBack(found);
     }
   }
 
-  /** Returns the stored run that belongs on this page. A lesson leaves an attempt to the exercise's page. */
-  private findRun(): Found | null {
-    const { lesson, task } = this.config;
-    const id = exerciseOf(this.config)?.id;
-    if (id !== undefined) {
-      return this.keeper.findHere(formerPlaces(id, task?.shownBy ?? []).map(scoped), runsOf(id));
+  private async leaveShared(): Promise<void> {
+    if (this.config.causes || this.config.live || this.config.exam !== undefined) {
+      location.assign(location.pathname); // these pages have their own start screens
+      return;
     }
-    return lesson === undefined ? this.keeper.findHere([]) : this.keeper.findHere([], runsOf(undefined));
+    await this.enter(false);
+    this.focusTerminal();
   }
 
   /** A programming exercise runs on the learner's machine, so its page has an ordinary cluster. */
@@ -227,9 +228,9 @@ class Bench {
     this.choice = choice;
     const [linked, run] = await Promise.all([this.sharing.openLink(), watched()]);
     if (run !== null) {
-      this.openShared(run, null, true, true); // only staff can fetch it, and results are never withheld from them
-    } else if (!linked && !(await this.workshop?.restore(this.findRun()))) {
-      await this.enter();
+      this.openShared(run, null, "link", true); // only staff can fetch it, and results are never withheld from them
+    } else if (!linked) {
+      await this.enter(cameBack());
     }
     if (this.workshop !== null) {
       this.workshop.restoring.value = false;
@@ -239,8 +240,8 @@ class Bench {
 
   /** Continues a run from the workshop server. */
   private showSaved(recording: Recording): void {
-    this.offered.value = null;
     this.playback?.stop();
+    this.keeper.setAside();
     this.keeper.moveTo(placeOf(this.config));
     void this.showOwn(recording);
     this.lab.runs.comeBack({ id: 1, from: 0, recording }, []);
@@ -248,19 +249,15 @@ class Bench {
 
   comeBack(found: Found): void {
     const { run, branches, draft } = found.kept;
-    this.offered.value = null;
     this.playback?.stop();
     this.keeper.goOn(found);
+    if (this.arrived.value) {
+      this.console?.stop(); // the half-typed line is stored with the run that it was meant for
+    }
     void this.showOwn(run.recording);
     this.lab.runs.comeBack(run, branches);
     if (draft !== "") {
       void this.runner().then(() => this.console?.write(draft));
-    }
-  }
-
-  private openOffered(): void {
-    if (this.offered.value !== null) {
-      this.comeBack(this.offered.value);
     }
   }
 
@@ -276,50 +273,50 @@ class Bench {
     void this.begin(choice.script);
   }
 
-  /** start begins a fresh world; the run so far is discarded, unless this restarts its exercise. */
+  /** start begins a fresh world; the run so far stays under Runs. */
   private start(fresh: Fresh): void {
-    this.offered.value = null;
     this.playback?.stop();
     if (fresh.exercise !== undefined && this.arrived.value) {
       this.exercisesStarted++;
       this.dock.terminal?.stop();
     }
-    const earlier = this.lab.journal.recording();
-    const again = this.list !== null && fresh.exercise !== undefined && earlier?.exercise?.id === fresh.exercise.id;
-    if (again && this.lab.archive.value === null && !this.keeper.isGuest(earlier)) {
-      this.lab.runs.start(fresh, earlier);
-    } else {
-      this.keeper.letGo();
-      this.lab.runs.start(fresh);
-    }
+    this.lab.runs.start(fresh);
   }
 
-  /** Shows somebody else's run. A lesson passes a linked attempt on to its exercise's page, which has the task. */
-  private openShared(recording: Recording, at: number | null, linked: boolean, review = false): void {
-    if (!linked || !forwardTo(recording.exercise?.id, location.hash)) {
-      // An incident and an exam allow no rewinding until the page knows that the run has ended.
-      this.openRun(recording, at, review, !this.lab.concealed.value && !this.lab.oneWay.value);
-      this.shared.value = true;
+  /** Shows a run from a link or a file. A lesson passes a linked attempt on to its exercise's page, which has the task. */
+  private openShared(recording: Recording, instant: number | null, from: Received["from"], review = false): void {
+    if (from === "link" && forwardTo(recording.exercise?.id, location.hash)) {
+      return;
     }
+    if (from === "link" && recording.exercise === undefined && takenAlong()) {
+      this.keeper.setAside();
+      this.resume(recording);
+      return;
+    }
+    const measuredHere = !this.arrived.value && document.referrer.split("?")[0] === absolute(at("/layout/"));
+    const opening = this.keeper.choose({ link: recording, measuredHere, returning: false });
+    this.keeper.receive(recording, from, opening.is === "link" && opening.own);
+    // An incident and an exam allow no rewinding until the page knows that the run has ended.
+    this.show(recording, instant, review, !this.lab.concealed.value && !this.lab.oneWay.value);
   }
 
-  /** openRun shows a run without making it the learner's. `review` shows an exam's explanations. */
-  openRun(recording: Recording, at: number | null, review = false, preview = false): void {
-    this.shared.value = false;
+  /** openRun shows a run that the page has made, without making it the learner's. `review` shows an exam's explanations. */
+  openRun(recording: Recording, instant: number | null, review = false): void {
+    this.keeper.look(recording.inputs.length);
+    this.show(recording, instant, review, false);
+  }
+
+  private show(recording: Recording, instant: number | null, review: boolean, preview: boolean): void {
     this.lab.following.value = null; // a followed run would replace it
     showAllControls();
     this.playback?.stop();
     void this.showOwn(recording);
-    this.offered.value = null;
-    this.keeper.save();
-    this.keeper.look(recording.inputs.length);
-    this.lab.runs.open(recording, at, review, preview);
+    this.lab.runs.open(recording, instant, review, preview);
     showTab("lab");
   }
 
   /** Starts a run that begins with a snapshot. It belongs to no exercise. */
   private openSnapshot(recording: Recording): void {
-    this.offered.value = null;
     this.keeper.setAside();
     this.resume(recording);
     showTab("lab");
@@ -525,7 +522,7 @@ class Bench {
       play: (script: string) => this.playScript(script),
     };
     void showOwnTasks([exercise], learner());
-    const list = new Checklist(this.lab, exercise, this.config, actions, this.workshop, this.showsShared);
+    const list = new Checklist(this.lab, exercise, this.config, actions, this.workshop, this.keeper);
     this.list = list;
     render(h(ChecklistView, { list }), part("checklist"));
     render(h(Goals, { list }), part("goals"));
@@ -542,7 +539,7 @@ class Bench {
   runbookActions(): RunbookActions {
     return {
       labLoaded: () => labLoaded(this.lab, this.prelude),
-      see: (recording, at) => this.openRun(recording, at),
+      see: (recording, instant) => this.openRun(recording, instant),
       watch: (_, script) => void this.list?.start().then((begun) => begun && this.playScript(script)),
       tried: () => this.list?.refresh(),
     };
@@ -578,6 +575,26 @@ function placeOf(config: LabConfig): string {
   return (lesson && scoped(lesson)) ?? (exam === undefined ? `${SANDBOX}${location.search}` : "exam");
 }
 
+/** The sandbox has one in its bar, and an exercise under its task, unless it runs on the learner's machine. */
+function hasRestartButton(config: LabConfig): boolean {
+  const exercise = exerciseOf(config);
+  return sandbox.bind !== undefined || (exercise !== undefined && exercise.kind !== "program");
+}
+
+/** Tells the keeper whose runs the page opens and lists. An exam and a presentation choose their own. */
+function describeVisitor(keeper: Keeper, config: LabConfig): void {
+  const exercise = exerciseOf(config)?.id;
+  if (exercise !== undefined) {
+    keeper.formerPlaces = formerPlaces(exercise, config.task?.shownBy ?? []).map(scoped);
+  }
+  if (exercise !== undefined || config.lesson !== undefined) {
+    keeper.visitor = () => visitorOf(exercise, courseId());
+  } else if (config.exam === undefined && !config.live && !config.intro) {
+    // In the sandbox's address, `learner` names a member and is no course ID.
+    keeper.visitor = () => (config.causes ? { ...anybody, learner: courseId() } : anybody);
+  }
+}
+
 /** takenAlong says once that the run in the address is one's own, and goes on here: the home page's. */
 function takenAlong(): boolean {
   const along = new URLSearchParams(location.hash.slice(1)).has("go");
@@ -610,7 +627,7 @@ function actionsOf(bench: Bench): ExamActions {
       bench.focusTerminal();
     },
     resume: (recording) => bench.resume(recording),
-    watch: (recording, at) => bench.openRun(recording, at, true),
+    watch: (recording, instant) => bench.openRun(recording, instant, true),
     play: (own, script) => {
       bench.openOwn(own);
       bench.lab.input({ type: "reveal" });

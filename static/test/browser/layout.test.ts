@@ -114,6 +114,7 @@ liveTest("a layout is tested, compared, printed and opened as a run", async () =
   visit.page = await opened;
   await button("Back to now").waitFor();
   await visit.showsInput("lab site east off");
+  assert.equal(await visit.page.locator(".shared-run").count(), 0, "the run is the learner's own");
   await visit.page.close();
   await page.locator('[data-status="finished"]').waitFor();
 });

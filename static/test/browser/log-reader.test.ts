@@ -99,4 +99,10 @@ test("a log is explained without leaving the page, and its link shows the messag
   await visit.shows('"expected-duration"');
   await page.getByRole("button", { name: "Fresh cluster" }).click();
   await notice.waitFor({ state: "hidden" });
+
+  await visit.type("echo mi''ne");
+  await visit.shows("mine");
+  await page.goto(`${site}/licenses/`);
+  await page.goto(link);
+  await visit.shows('"expected-duration"'); // a stored run does not keep the demo from running
 });

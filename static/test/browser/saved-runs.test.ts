@@ -57,7 +57,7 @@ async function kept(): Promise<KeptRun | null> {
 }
 
 async function returned(): Promise<void> {
-  await button("Continue").waitFor();
+  await visit.page.locator(".moment").waitFor();
   await visit.until("the terminal is there", async () => (await visit.lines()).length > 0);
 }
 
@@ -74,7 +74,6 @@ liveTest("a profile of the first release has its progress, its best times and it
   assert.deepEqual(fetched.map((path) => path.includes(LAB.slice(0, 10))), [true], fetched.join());
   assert.ok((await visit.lines()).includes("$ etcdctl put name Jane"));
   const last = JSON.parse(storage["quorumlab.recording.kill-the-leader"] ?? "") as Recording;
-  await button("Continue").click();
   await visit.type("lab kill m9");
   await visit.until("it goes on", async () => ((await kept())?.run.recording.inputs.length ?? 0) > last.inputs.length);
   const { recording } = (await kept())?.run ?? assert.fail("nothing is kept");

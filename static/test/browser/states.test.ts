@@ -118,7 +118,7 @@ test("an exercise, from the first goal to the result and a second run", async ()
   assert.ok((await terminalRows(page)) >= ROWS.working);
   await page.keyboard.press("Alt+m");
 
-  await page.locator(".runs select").selectOption("Run 1");
+  await page.locator(".runs select").selectOption({ index: 0 });
   await button(/^View table/).waitFor(); // also under replayed output
 });
 

@@ -75,7 +75,7 @@ test("by pointer: dragged along the timeline; what is typed there begins a run o
   assert.ok(!(await screen()).includes("is killed"));
   const runs = visit.page.getByRole("combobox", { name: "Runs" });
   assert.equal(await runs.locator("option").count(), 2);
-  await runs.selectOption({ label: "Run 1" });
+  await runs.selectOption({ index: 0 });
   await visit.until("the first run is back", async () => (await stateOf(leader)) === "down" && (await screen()).includes("is killed"));
   await visit.until("at its end", async () => Math.abs((await instant()) - end) < 200);
 });

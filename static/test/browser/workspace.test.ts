@@ -121,7 +121,7 @@ test("a restart keeps the earlier run, and a reload returns to the task", async 
   await page.reload();
   await button("Continue").waitFor();
   await taskIsInView("put-and-get");
-  await page.locator(".runs select").selectOption("Run 1");
+  await page.locator(".runs select").selectOption({ index: 0 });
   await visit.until("the first run", async () => (await visit.lines()).includes("first"));
 });
 

@@ -39,11 +39,11 @@ export class WorkshopLesson {
   }
 
   /** Shows the server's run for the item in the address, if that is the one to continue. */
-  async restore(found = this.keeper.findHere([])): Promise<boolean> {
+  async restore(): Promise<boolean> {
     if (status.value === null) {
       await impatient<unknown>(refreshStatus(), null); // to know whether the lesson itself is an item
     }
-    const local = found?.kept.run.recording;
+    const local = this.keeper.latest()?.kept.run.recording;
     const incident = this.config.causes && /^#exercise-(.+)/.exec(location.hash)?.[1];
     const key = exerciseOf(this.config)?.id ?? incident ?? this.itemKey(local);
     return (await this.resume(key, this.itemKey(local) === key ? local : undefined)) === true;
@@ -89,7 +89,7 @@ export class WorkshopLesson {
 
   private keyOf(recording: Recording): string | null {
     const key = this.itemKey(recording);
-    const madeHere = !this.keeper.isGuest(recording) && !isProgramRun(recording);
+    const madeHere = this.keeper.counts(recording) && !isProgramRun(recording);
     const isWork = madeHere && !this.keeper.isOnlyOpened(recording);
     return isAssigned(key) && this.counts() && isWork ? key : null;
   }

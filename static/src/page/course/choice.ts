@@ -6,6 +6,8 @@ export interface Choice {
   readonly world: World;
   /** Shell lines to begin with; may be empty. */
   readonly script: string;
+  /** The address has asked for the script, so a visit runs it whatever is stored. */
+  readonly linked?: boolean;
 }
 
 export const sandbox: {

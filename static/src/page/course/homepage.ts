@@ -15,6 +15,7 @@ import { hasBegun, type Next, nextStep, onward, type Situation, type Unfinished 
 import type { Outline } from "./outline.ts";
 import { countOf, type Standing, standingOf } from "./standing.ts";
 import { type Track, trackPage } from "./tracks.ts";
+import { courseId } from "../runs/visitor.ts";
 import { unfinishedOf } from "./unfinished.ts";
 
 export function showProgress(outline: Outline): void {
@@ -39,7 +40,12 @@ export function showProgress(outline: Outline): void {
 
 function findUnfinished(outline: Outline, standing: Standing, now: number): Unfinished | null {
   try {
-    return unfinishedOf(outline, standing, { shelf: localStorage, scoped, erased: erasedAt() }, now);
+    return unfinishedOf(
+      outline,
+      standing,
+      { shelf: localStorage, scoped, learner: courseId(), erased: erasedAt() },
+      now,
+    );
   } catch {
     return null; // the browser refuses storage
   }

@@ -77,7 +77,7 @@ function pick(): Promise<File | null> {
 /** shelve puts a run where its lesson finds it. */
 function shelve({ place, recording }: TakenRun): void {
   const saved = Date.now();
-  keep(localStorage, place, entryOf(place, saved), writeRun({ saved, run: { id: 1, from: 0, recording }, branches: [], draft: "", over: true }));
+  keep(localStorage, entryOf(place, saved), writeRun({ saved, run: { id: 1, from: 0, recording }, branches: [], draft: "", over: true }));
 }
 
 async function load(outline: Outline, file: File, say: (text: string, failed?: boolean) => void): Promise<void> {

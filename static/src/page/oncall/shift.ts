@@ -8,9 +8,11 @@ import { flush, isRefused, waiting } from "../class/outbox.ts";
 import { allowed, assignedIncident, inRoom, solutionNote, viewSolution, watched } from "../class/room.ts";
 import type { LabConfig } from "../config.ts";
 import { ask } from "../course/dialog.ts";
+import { cameBack } from "../course/forward.ts";
 import type { Own, Variant } from "../course/variants.ts";
 import type { Lab } from "../lab.ts";
 import type { Found, Keeper } from "../runs/keeper.ts";
+import { showing } from "../runs/list.tsx";
 import type { Sharing } from "../share/sharing.ts";
 import { at } from "../site.ts";
 import { read, readProgress, write, writeProgress } from "../storage.ts";
@@ -30,6 +32,7 @@ export interface Workbench {
   openOwn(own: Own): void;
   openRun(recording: Recording, at: number | null): void;
   comeBack(found: Found): void;
+  reopen: (found: Found) => void;
   focusTerminal(): void;
 }
 
@@ -39,7 +42,7 @@ export const linkTo = (number: number): string => new URL(at(`/on-call/?incident
 
 const linkedLevel = () => LEVELS.find((level) => location.hash === `#exercise-${exerciseId(level)}`);
 
-const hasEnded = ({ kept }: Found): boolean => kept.over || kept.run.id !== ORIGINAL;
+export const hasEnded = ({ kept }: Found): boolean => kept.over || kept.run.id !== ORIGINAL;
 
 export class Shift {
   readonly lab: Lab;
@@ -66,11 +69,15 @@ export class Shift {
     if (inRoom() && linkedLevel() !== undefined && !new URLSearchParams(location.search).has("watch")) {
       const resume = (recording: Recording): void => {
         this.onDuty.value = true;
+        keeper.setAside();
         lab.runs.resume(recording);
       };
       this.workshop = new WorkshopLesson(config, lab, keeper, resume, () => this.incident.isOriginal);
+      keeper.visitor = null; // the server decides which incident is the current one
     }
     keeper.moveTo(scoped(this.workshop ? this.item : "on-call"));
+    keeper.list();
+    bench.reopen = (found) => this.resume(found);
     lab.onReset(() => {
       this.onDuty.value = true; // a link or a dropped file can also start a run
     });
@@ -93,10 +100,14 @@ export class Shift {
     return this.workshop ? allowed(this.item) : { hints: true, solutions: true, hintCost: 0, solutionCost: 0 };
   }
 
-  /** The run that this browser has saved, if the site still has its lab. */
-  get saved(): Found | null {
-    const found = this.bench.keeper.findHere([]);
-    return found && this.lab.labs.of(found.kept.run.recording.lab) ? found : null;
+  /** The incidents that this browser has saved, the latest first. */
+  get saved(): Found[] {
+    return this.bench.keeper.list().filter((found) => this.canOpen(found));
+  }
+
+  /** The site may no longer have the lab that made a run. */
+  private canOpen(found: Found | null): found is Found {
+    return found !== null && this.lab.labs.of(found.kept.run.recording.lab) !== null;
   }
 
   /** Opens what the address asks for. */
@@ -116,14 +127,18 @@ export class Shift {
   }
 
   private async openQuery(query: URLSearchParams): Promise<void> {
-    const { saved } = this;
-    const number = saved?.kept.run.recording.seed;
-    if (this.workshop || parseNumber(query.get("incident") ?? "") === number) {
-      this.resume();
+    const opening = this.bench.keeper.choose({ returning: cameBack() });
+    const chosen = opening.is === "stored" ? opening.found : null;
+    const number = parseNumber(query.get("incident") ?? "");
+    const asked = this.bench.keeper.latest(({ run }) => this.workshop !== null || run.recording.seed === number);
+    if (chosen?.kept.received) {
+      this.resume(chosen);
+    } else if (this.workshop || this.canOpen(asked)) {
+      this.resume(asked);
     } else if (["incident", "cause", "symptom"].some((name) => query.has(name))) {
-      await this.replace(await this.catalog.byQuery(query));
-    } else if (saved !== null && !hasEnded(saved)) {
-      this.resume();
+      this.start(await this.catalog.byQuery(query));
+    } else if (chosen !== null && !hasEnded(chosen)) {
+      this.resume(chosen);
     }
   }
 
@@ -132,7 +147,7 @@ export class Shift {
     write(LEVEL_SETTING, level);
     return this.load(async () => {
       if (this.workshop === null) {
-        await this.replace(await this.catalog.byLevel(level));
+        this.start(await this.catalog.byLevel(level));
       } else if (await this.workshop.mayStart(this.item)) {
         this.start(await this.deal(level));
       }
@@ -153,7 +168,7 @@ export class Shift {
   }
 
   open(number: string): Promise<void> {
-    return this.load(async () => this.replace(await this.catalog.byNumber(number)));
+    return this.load(async () => this.start(await this.catalog.byNumber(number)));
   }
 
   async repeat(number: number): Promise<void> {
@@ -164,16 +179,14 @@ export class Shift {
     }
   }
 
-  /** Restores the saved run. The debrief comes from the original branch, so that branch is shown first. */
-  resume(): void {
-    const { saved, lab } = this;
-    if (saved === null) {
+  /** Restores a saved run. The debrief comes from the original branch, so that branch is shown first. */
+  resume(saved: Found | null): void {
+    const { lab } = this;
+    if (!this.canOpen(saved)) {
       return;
     }
-    const all = [saved.kept.run, ...saved.kept.branches];
-    const run = all.find(({ id }) => id === ORIGINAL) ?? saved.kept.run;
-    this.enter(run.recording.seed);
-    this.bench.comeBack({ ...saved, kept: { ...saved.kept, run, branches: all.filter((other) => other !== run) } });
+    this.enter(saved.kept.run.recording.seed);
+    this.bench.comeBack(showing(saved, ORIGINAL));
     void arrival(lab).then(() => {
       lab.pace.returned.value = false;
       if (!lab.judged) {
@@ -225,21 +238,6 @@ export class Shift {
     this.busy.value = false;
   }
 
-  /** Starts an incident, unless the learner prefers to continue an unfinished one. */
-  private async replace(own: Own): Promise<void> {
-    const { saved } = this;
-    if (saved !== null) {
-      const { seed, inputs } = saved.kept.run.recording;
-      const question = { title: text.replaceTitle, text: text.replaceText(seed), yes: text.replaceYes, danger: true };
-      if (!hasEnded(saved) && inputs.length > 1 && !(await ask(question))) {
-        this.resume();
-        return;
-      }
-      this.bench.keeper.goOn(saved); // so that the new run replaces it in storage
-    }
-    this.start(own);
-  }
-
   private start(own: Own): void {
     this.incident.staff = false;
     this.variant.value = own.variant;
@@ -271,7 +269,7 @@ export class Shift {
 
   private record({ number, spec }: Identity, { report, recording, hints }: Debrief): void {
     const { keeper } = this.bench;
-    if (!keeper.isGuest(recording) && !report.verdict?.revealed) {
+    if (keeper.counts(recording) && !report.verdict?.revealed) {
       const entry = { number, causes: spec.causes.map(({ id }) => id), rating: report.rating(hints) };
       writeProgress(withEntry(readProgress(), entry, new Date()));
     }

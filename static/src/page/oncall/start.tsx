@@ -1,13 +1,14 @@
 /** The start screen: difficulty, incident number and history. */
 
-import { useEffect } from "preact/hooks";
+import { useEffect, useMemo } from "preact/hooks";
+import { formatBegan } from "../runs/list.tsx";
 import { readProgress } from "../storage.ts";
 import { text } from "../strings/oncallpage.ts";
 import { strings } from "../strings.ts";
 import { historyOf } from "./history.ts";
 import { exerciseId, LEVELS } from "./numbers.ts";
 import { Problem, Table } from "./parts.tsx";
-import { linkTo, type Shift } from "./shift.ts";
+import { hasEnded, linkTo, type Shift } from "./shift.ts";
 
 const HISTORY_ROWS = 20;
 
@@ -28,6 +29,7 @@ export function StartScreen({ shift }: { shift: Shift }) {
       </p>
       <Problem message={shift.problem.value} />
       {practice && <History shift={shift} />}
+      {practice && <SavedIncidents shift={shift} />}
     </>
   );
 }
@@ -74,8 +76,6 @@ function NumberForm({ shift }: { shift: Shift }) {
 
 function History({ shift }: { shift: Shift }) {
   const entries = historyOf(readProgress()).slice(0, HISTORY_ROWS);
-  const savedNumber = shift.saved?.kept.run.recording.seed;
-  const saved = entries.find(({ number }) => number === savedNumber);
   const titleOf = (cause: string) => shift.config.causes?.find(({ id }) => id === cause)?.title ?? cause;
   const rows = entries.map(({ number, causes, rating }) => [
     <a key="number" href={linkTo(number)}>
@@ -93,11 +93,28 @@ function History({ shift }: { shift: Shift }) {
         {rows.length === 0 && text.historyEmpty} {text.historyNote}
       </p>
       {rows.length > 0 && <Table rows={[text.historyColumns, ...rows]} />}
-      {saved && (
-        <button type="button" class="link-button" onClick={() => shift.resume()}>
-          {text.lastDebrief(saved.number)}
-        </button>
-      )}
+    </section>
+  );
+}
+
+function SavedIncidents({ shift }: { shift: Shift }) {
+  const saved = useMemo(() => shift.saved, [shift]);
+  return saved.length === 0 ? null : (
+    <section>
+      <h2>{strings.runs}</h2>
+      <ul>
+        {saved.map((found) => {
+          const { run } = found.kept;
+          return (
+            <li key={found.name}>
+              <button type="button" class="link-button" onClick={() => shift.resume(found)}>
+                {(hasEnded(found) ? text.lastDebrief : text.continueIncident)(run.recording.seed)}
+              </button>{" "}
+              <small class="figure">{formatBegan(run)}</small>
+            </li>
+          );
+        })}
+      </ul>
     </section>
   );
 }

@@ -1,6 +1,6 @@
 /** The attempt on an exercise's page: starting it, its hints, its checks and its result. exercise.tsx shows it. */
 
-import { effect, type ReadonlySignal, signal } from "@preact/signals";
+import { effect, signal } from "@preact/signals";
 import type { Recording } from "../../core/recording.ts";
 import { acceptsCheck, isProgramRun } from "../../core/spec.ts";
 import type { ExerciseView, StepView, Verdict } from "../../core/state.ts";
@@ -13,6 +13,7 @@ import { ask } from "../course/dialog.ts";
 import { solutionProblem } from "../course/variants.ts";
 import type { Lab } from "../lab.ts";
 import type { ExerciseProgress } from "../progress.ts";
+import type { Keeper } from "../runs/keeper.ts";
 import { keepAttempt, onProgress, readProgress } from "../storage.ts";
 import { strings } from "../strings.ts";
 import { showTab } from "../tabs.ts";
@@ -45,8 +46,7 @@ export class Checklist {
     readonly config: LabConfig,
     private readonly actions: ExerciseActions,
     readonly workshop: WorkshopLesson | null,
-    /** The page shows someone else's run. */
-    readonly shared: ReadonlySignal<boolean>,
+    readonly keeper: Keeper,
   ) {
     onProgress(() => this.refresh());
     lab.onReset(() => {
@@ -174,7 +174,8 @@ export class Checklist {
   /** A runbook and a program are graded by their own panels. */
   private record(verdict: Verdict): void {
     const { id, kind } = this.exercise;
-    if (kind !== "runbook" && !isProgramRun(this.lab.journal.recording())) {
+    const recording = this.lab.journal.recording();
+    if (kind !== "runbook" && recording !== null && !isProgramRun(recording) && this.keeper.counts(recording)) {
       this.before = readProgress().exercises[id];
       keepAttempt(id, verdict);
       this.refresh();

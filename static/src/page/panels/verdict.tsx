@@ -11,7 +11,7 @@ import type { Checklist } from "./checklist.ts";
 import { Reigns } from "./reigns.tsx";
 
 export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict }) {
-  const shared = list.shared.value;
+  const shared = list.keeper.received.value !== null;
   const next = shared ? null : nextOf(list);
   const place = queueStatus(list.exercise.id);
   return (
@@ -30,7 +30,7 @@ export function Moment({ list, verdict }: { list: Checklist; verdict: Verdict })
         </div>
         {verdict.points < verdict.of && <p>{strings.verdictDeducted(strings.verdictPoints(verdict))}</p>}
         {shared && <p>{strings.sharedResult}</p>}
-        {isBest(verdict, list.before) && <p>{strings.newBest}</p>}
+        {!shared && isBest(verdict, list.before) && <p>{strings.newBest}</p>}
         {list.workshop && <p role="status">{list.serverResult}</p>}
       </div>
       <div class="moment-run">

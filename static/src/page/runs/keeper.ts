@@ -3,15 +3,19 @@
  * reload, the Back button or a tab that died. What enters is kept at once,
  * time that passes once a second; where a run is so long that writing it can
  * be felt, less often.
+ *
+ * Every fresh start has an entry of its own. An entry is removed only when
+ * another one has all of its inputs, or when the browser's storage is full.
  */
 
 import { signal } from "@preact/signals";
 import { isConfidential } from "../../core/confidential.ts";
 import type { Recording } from "../../core/recording.ts";
 import type { Lab } from "../lab.ts";
+import { type Address, anybody, chooseRun, covers, isEmpty, latestOwnRun, listedRuns, type Opening, type Visitor } from "./choose.ts";
 import { type Drafts, lastErasure } from "./drafts.ts";
 import { isUntouched } from "./places.ts";
-import { type Edits, entryOf, type Found, keep, type KeptRun, latestRun, newest, readRun, writeRun } from "./store.ts";
+import { type Edits, entryOf, type Found, keep, type KeptRun, type Received, storedRuns, writeRun } from "./store.ts";
 
 export type { Found };
 
@@ -30,14 +34,28 @@ export class Keeper implements Drafts {
   onSaved: (recording: Recording) => void = () => undefined;
   /** Set on an exercise's page. */
   startsOnArrival = false;
-  /** Whether the page shows somebody else's run, to which the learner has added nothing. */
-  readonly looking = signal(false);
+  /** Whose runs the page opens. A page that sets it also lists them. */
+  visitor: (() => Visitor) | null = null;
+  /** The places at which earlier releases stored this page's runs. */
+  formerPlaces: readonly string[] = [];
+  /** The stored entries that the Runs list offers, other than that of the run which is shown. */
+  readonly others = signal<readonly Found[]>([]);
+  /** Set while the run is not the learner's own. An attempt at an exercise never becomes theirs. */
+  readonly received = signal<Received | null>(null);
   /** The entry of the run that goes on; null until there is something to keep. */
   private entry: string | null = null;
   /** The entry that the run was read from, which goes once the run has its own. */
-  private origin: string | null = null;
-  /** So many inputs has somebody else's run that is looked at: it is one's own, and kept, as soon as there are others. */
+  private origin: Found | null = null;
+  /** So many inputs has a run that is only looked at. It is stored as soon as it has others. */
   private guest: number | null = null;
+  /** A reload finds a link's run in the address, but a file's run only if it is stored. */
+  private storesGuest = false;
+  /** The course ID under which the run began. Another tab may change it meanwhile. */
+  private learner: string | undefined;
+  /** The learner has left another run for this one, so it is stored even while it is empty. */
+  private restarted = false;
+  /** Entries that the browser could not store whole. They last as long as the page. */
+  private readonly unstored = new Map<string, KeptRun>();
   /** Unsaved editor text by place. It outlives a switch of exam tasks even if the browser stores nothing. */
   private readonly edits = new Map<string, Edits>();
   private erasure = lastErasure();
@@ -54,82 +72,96 @@ export class Keeper implements Drafts {
     private place: string,
   ) {
     lab.onJournal((entered) => this.hear(entered));
+    lab.runs.onStart = () => this.begin();
     addEventListener("pagehide", () => this.save());
-    addEventListener("visibilitychange", () => document.hidden && this.save());
+    addEventListener("visibilitychange", () => (document.hidden ? this.save() : this.list()));
+    addEventListener("focus", () => this.list()); // another window may have added a run
   }
 
-  /**
-   * Returns the run that this tab has left at the page's place, or else the newest there or at a place that earlier
-   * releases used. Returns null if none of them is accepted.
-   */
-  findHere(former: readonly string[], accepts: (kept: KeptRun) => boolean = () => true): Found | null {
-    const shelf = store();
-    const own = pointer(this.place);
-    if (shelf === null || own === "") {
-      return null;
-    }
-    const pointed = own === null ? null : readEntry(own);
-    if (pointed !== null && accepts(pointed.kept)) {
-      return pointed;
-    }
-    const latest = [this.place, ...former].map((place) => latestRun(shelf, place, accepts));
-    return latest.find((found) => found !== null) ?? null;
+  /** Returns what the page begins with. */
+  choose(address: Omit<Address, "tab">): Opening {
+    return chooseRun({ ...address, tab: pointer(this.place) }, this.who(), this.stored());
+  }
+
+  /** Returns the learner's latest run at the page's place, of those that are accepted. */
+  latest(accepts: (kept: KeptRun) => boolean = () => true): Found | null {
+    return latestOwnRun(pointer(this.place), this.who(), this.stored().filter(({ kept }) => accepts(kept)));
   }
 
   /** find gives the newest run of a place; null if there is none. */
   find(place: string): Found | null {
-    const shelf = store();
-    const name = shelf && newest(shelf, place);
-    return name === null ? null : readEntry(name);
+    return readPlaces([place])[0] ?? null;
   }
 
   /** clear lets all runs of a place go. */
   clear(place: string): void {
     this.edits.delete(place);
-    for (let found = this.find(place); found !== null; found = this.find(place)) {
-      store()?.removeItem(found.name);
+    readPlaces([place]).forEach(({ name }) => store()?.removeItem(name));
+  }
+
+  /** A fresh world is about to start. The run so far stays stored. */
+  private begin(): void {
+    const hadRun = this.entry !== null || this.origin !== null || this.guest !== null || this.restarted;
+    this.setAside();
+    this.restarted = hadRun;
+    point(this.place, "");
+    if (hadRun) {
+      this.edits.set(this.place, {});
     }
   }
 
-  /** goOn says that a run that was found is the one that goes on now. */
+  /** Call it before a stored run is replayed. The run so far stays stored. */
   goOn({ name, kept }: Found): void {
-    this.edits.set(this.place, { ...kept.edits, ...this.editsHere() });
-    this.forget();
-    this.origin = name;
+    const isSwitch = this.entry !== null || this.origin !== null;
+    this.setAside();
+    this.edits.set(this.place, { ...kept.edits, ...(!isSwitch && this.editsHere()) });
+    this.origin = { name, kept };
+    this.received.value = kept.received ?? null;
+    point(this.place, name);
+    this.list();
   }
 
-  /** look says that a run of so many inputs is only looked at. One's own stays kept until there is another. */
+  /** Call it before a run of so many inputs is shown that the learner may only want to look at. */
   look(inputs: number): void {
+    this.setAside();
     this.guest = inputs;
-    this.looking.value = true;
+  }
+
+  /** Call it before a run from a link or a file is shown. It is `own` if the learner has made it. */
+  receive({ inputs }: Recording, from: Received["from"], own: boolean): void {
+    this.setAside(from === "link");
+    this.guest = inputs.length;
+    this.received.value = own ? null : { from, inputs: inputs.length };
+    this.storesGuest = this.pending = from === "file";
   }
 
   /** Reports whether the page has started an exercise by itself, and the learner has done nothing in it. */
   isOnlyOpened(recording: Recording): boolean {
-    return this.startsOnArrival && isUntouched(recording) && this.lab.runs.left.value.length === 0;
+    return this.startsOnArrival && isUntouched(recording) && !this.restarted && this.lab.runs.left.value.length === 0;
   }
 
   /** Reports whether the page only shows a run that it opened, without any input from the learner. */
   isGuest(recording: Recording): boolean {
-    return this.guest !== null && this.lab.runs.shown.value.id === 1 && recording.inputs.length <= this.guest;
+    const inputs = this.guest ?? this.received.peek()?.inputs;
+    return inputs !== undefined && this.lab.runs.shown.value.id === 1 && recording.inputs.length <= inputs;
   }
 
-  /** letGo says that the learner has begun anew, and the run so far is not wanted any more. */
-  letGo(): void {
-    const shelf = store();
-    const names = [this.entry, this.origin].filter((name) => name !== null);
-    if (this.guest === null && names.length > 0) {
-      names.forEach((name) => shelf?.removeItem(name));
-      point(this.place, "");
-      this.edits.set(this.place, {});
+  /** Reports whether a run is the learner's work, and so can earn credit. */
+  counts(recording: Recording): boolean {
+    const isOthersAttempt = this.received.peek() !== null && recording.exercise !== undefined;
+    return !isOthersAttempt && !this.isGuest(recording);
+  }
+
+  /** Saves the run and leaves it stored. Unless a new link has caused this, the address no longer names a run. */
+  setAside(forLink = false): void {
+    if (this.entry !== null || this.pending) {
+      this.save();
+    }
+    if (this.guest !== null && !forLink) {
+      dropLink();
     }
     this.forget();
-  }
-
-  /** Saves the run and leaves it stored, because the next one may never be. */
-  setAside(): void {
-    this.save();
-    this.forget();
+    this.list();
   }
 
   /** Stores nothing from now on. */
@@ -140,6 +172,7 @@ export class Keeper implements Drafts {
   /** moveTo keeps what follows at another place. */
   moveTo(place: string): void {
     this.forget();
+    this.unstored.clear();
     this.place = place;
   }
 
@@ -170,7 +203,7 @@ export class Keeper implements Drafts {
       this.erasure = lastErasure();
       this.edits.clear();
     }
-    const edits = this.edits.get(this.place) ?? this.findHere([])?.kept.edits ?? {};
+    const edits = this.edits.get(this.place) ?? this.latest()?.kept.edits ?? {};
     this.edits.set(this.place, edits);
     return edits;
   }
@@ -181,33 +214,70 @@ export class Keeper implements Drafts {
     this.timer = undefined;
     const { lab } = this;
     const recording = lab.following.value === null ? lab.journal.recording() : null;
-    const shelf = this.stopped ? null : store();
-    if (shelf === null || recording === null || lab.arriving.value || lab.archive.value !== null || lab.health.value.is !== "running" || this.looksOn(recording)) {
+    if (this.stopped || recording === null || lab.arriving.value || lab.archive.value !== null || lab.health.value.is !== "running") {
       return false;
     }
+    this.takeOver(recording);
     const draft = this.draft();
-    if (draft === "" && (recording.inputs.length === 0 || this.isOnlyOpened(recording))) {
+    const isBlank = draft === "" && (recording.inputs.length === 0 || this.isOnlyOpened(recording));
+    const isWanted = this.guest === null ? !isBlank || this.restarted || this.received.peek() !== null : this.storesGuest;
+    if (!isWanted) {
       return false;
     }
     const begun = performance.now();
-    const edits = this.editsHere();
-    const entry = (this.entry ??= entryOf(this.place, Date.now()));
-    const branches = lab.runs.left.value.filter((branch) => !isConfidential(branch.recording.inputs));
-    const kept = { saved: Date.now(), run: { ...lab.runs.shown.value, recording }, branches, draft, over: lab.judged };
-    const fits = (run: KeptRun): boolean => keep(shelf, this.place, entry, writeRun(run));
-    const withDrafts = fits({ ...kept, edits }) || fits({ ...kept, edits, branches: [] });
-    if (withDrafts || fits({ ...kept, branches: [] })) {
-      point(this.place, entry);
-      if (this.origin !== null) {
-        shelf.removeItem(this.origin);
-        this.origin = null;
-      }
-      this.onSaved(recording);
-    }
+    const received = this.received.peek();
+    const withDrafts = this.write({
+      saved: Date.now(),
+      run: lab.runs.branchOf(recording),
+      branches: lab.runs.left.value.filter((branch) => !isConfidential(branch.recording.inputs)),
+      draft,
+      over: lab.judged,
+      edits: this.editsHere(),
+      ...(this.learner !== undefined && { learner: this.learner }),
+      ...(received && { received }),
+    });
     this.pending = false;
     this.last = performance.now();
     this.cost = this.last - begun;
     return withDrafts;
+  }
+
+  /** Stores as much of an entry as fits, and reports whether that includes its drafts. */
+  private write(kept: KeptRun): boolean {
+    const isFirst = this.entry === null;
+    const entry = (this.entry ??= entryOf(this.place, Date.now()));
+    const shelf = store();
+    const smaller = [{ ...kept, edits: {} }, { ...kept, branches: [] }, { ...kept, edits: {}, branches: [] }];
+    const written = [kept, ...smaller].find((run) => shelf !== null && keep(shelf, entry, writeRun(run)));
+    if (written === kept) {
+      this.unstored.delete(entry);
+    } else {
+      this.unstored.set(entry, kept);
+    }
+    if (written !== undefined) {
+      point(this.place, entry);
+      this.onSaved(kept.run.recording);
+    }
+    if (isFirst) {
+      this.removeRepeats(written, kept);
+    }
+    return written !== undefined && written.edits === kept.edits;
+  }
+
+  /** Removes the entries that this page's new one makes unnecessary. Another tab's drafts keep its entry. */
+  private removeRepeats(written: KeptRun | undefined, whole: KeptRun): void {
+    for (const { name, kept } of this.stored().filter((found) => found.name !== this.entry)) {
+      const hasDrafts = kept.draft !== "" || Object.keys(kept.edits ?? {}).length > 0;
+      const isRepeatOf = (run: KeptRun): boolean =>
+        (isEmpty(kept) && kept.learner === run.learner) || (covers(run, kept) && (name === this.origin?.name || !hasDrafts));
+      if (isRepeatOf(whole)) {
+        this.unstored.delete(name);
+      }
+      if (written !== undefined && isRepeatOf(written)) {
+        store()?.removeItem(name);
+      }
+    }
+    this.list();
   }
 
   private hear(entered: boolean): void {
@@ -221,25 +291,62 @@ export class Keeper implements Drafts {
     }
   }
 
-  /** looksOn is false once a run that was somebody else's has gone another way. Then the page's address is no longer that of theirs. */
-  private looksOn(recording: Recording): boolean {
-    if (this.guest === null) {
-      return false;
-    }
+  /** A run that was only looked at becomes the learner's with their first input, unless it is somebody else's attempt. */
+  private takeOver(recording: Recording): void {
     if (this.isGuest(recording)) {
-      return true;
+      return;
     }
-    this.forget();
-    history.replaceState(history.state, "", location.pathname + location.search);
-    return false;
+    if (this.guest !== null) {
+      this.guest = null;
+      dropLink();
+    }
+    if (recording.exercise === undefined) {
+      this.received.value = null;
+    }
+  }
+
+  private who(): Visitor {
+    return this.visitor?.() ?? anybody;
+  }
+
+  private stored(): Found[] {
+    const unstored = [...this.unstored].map(([name, kept]) => ({ name, kept })).reverse();
+    const places = [this.place, ...this.formerPlaces];
+    return [...unstored, ...readPlaces(places).filter(({ name }) => !this.unstored.has(name))];
+  }
+
+  /** Reads the page's runs again, and returns them with the one that is shown. */
+  list(): Found[] {
+    const listed = this.visitor === null ? [] : listedRuns(this.visitor(), this.stored());
+    // Until the run has its own entry, the tab that wrote the origin may continue that one.
+    const isShown = ({ name, kept }: Found): boolean =>
+      name === this.entry || (this.entry === null && this.origin !== null && covers(this.origin.kept, kept));
+    this.others.value = listed.filter((found) => !isShown(found));
+    return listed;
   }
 
   private forget(): void {
     this.entry = null;
     this.origin = null;
     this.guest = null;
-    this.looking.value = false;
+    this.storesGuest = false;
+    this.pending = false;
+    this.restarted = false;
+    this.received.value = null;
+    this.learner = this.visitor?.().learner;
   }
+}
+
+/** Removes the run from the address, so that a reload does not return to it. */
+function dropLink(): void {
+  const address = new URL(location.href);
+  if (address.searchParams.has("watch")) {
+    address.searchParams.delete("watch");
+  }
+  if (new URLSearchParams(address.hash.slice(1)).has("run")) {
+    address.hash = "";
+  }
+  history.replaceState(history.state, "", address);
 }
 
 /** store is null where the browser keeps nothing. */
@@ -251,12 +358,12 @@ function store(): Storage | null {
   }
 }
 
-function readEntry(name: string): Found | null {
-  const kept = readRun(store()?.getItem(name) ?? "");
-  return kept === null ? null : { name, kept };
+function readPlaces(places: readonly string[]): Found[] {
+  const shelf = store();
+  return shelf === null ? [] : storedRuns(shelf, places);
 }
 
-/** pointer is the entry of the run that this tab had at a place; empty if it let that go, null if it had none. */
+/** pointer is the entry of the run that this tab had at a place; empty if that run was fresh, null if it had none. */
 function pointer(place: string): string | null {
   try {
     return sessionStorage.getItem(POINTER + place);

@@ -61,6 +61,8 @@ export class Runs {
   readonly shown = this.branches.shown;
   /** The inputs that every new branch starts with. */
   branchInputs: readonly Input[] = [];
+  /** Is called while the run that a fresh world or an archive replaces is still there. */
+  onStart: () => void = () => undefined;
   /** The run and its branches are the replay of an exam whose results the viewer may see. */
   private reviewing = false;
   /** What restart begins again. */
@@ -87,14 +89,21 @@ export class Runs {
     return this.replay.recording ?? this.remote.recording();
   }
 
-  /** start begins a world in today's lab; earlier runs are forgotten, unless the current one is given to retain. */
-  start(what: Fresh, retain: Recording | null = null): void {
-    if (retain === null) {
-      this.branches.forget();
-    } else {
-      this.branches.keep(retain);
-      this.branches.next(0);
+  /** Returns the run that is shown, with its result so far. */
+  branchOf(recording: Recording): Branch {
+    const verdict = this.view.head.exercise?.verdict;
+    // While a run is on its way, the view has only a part of it, or still the one before.
+    if (!verdict || this.arriving.peek()) {
+      return { ...this.shown.value, recording };
     }
+    const result = verdict.revealed ? "revealed" : verdict.passed ? "passed" : "failed";
+    return { ...this.shown.value, recording, result };
+  }
+
+  /** start begins a world, without branches. The keeper has the runs before it. */
+  start(what: Fresh): void {
+    this.onStart();
+    this.branches.forget();
     this.boot(what);
   }
 
@@ -191,6 +200,7 @@ export class Runs {
    * the page's own world begins anew.
    */
   watch(recording: Recording, events: readonly Event[]): void {
+    this.onStart();
     this.pace.pause();
     this.replay.forget();
     this.dropPreview();
@@ -304,7 +314,7 @@ export class Runs {
 
   private async keep(): Promise<Recording> {
     const recording = await this.recording();
-    this.branches.keep(recording);
+    this.branches.keep(this.branchOf(recording));
     return recording;
   }
 
@@ -368,6 +378,8 @@ export class Runs {
     } else if (after.look !== null) {
       this.pace.pause();
       this.view.turn(after.look);
+    } else {
+      this.pace.pausedToLook = true; // nobody chose this pause, so a command ends it
     }
     this.replay.release().forEach((input) => this.enter(input));
     if (after.play) {

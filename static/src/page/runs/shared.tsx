@@ -1,28 +1,31 @@
 /** Says that the page shows somebody else's run, and what that run's task was. */
 
-import type { ReadonlySignal } from "@preact/signals";
 import type { Lab } from "../lab.ts";
 import { withCode } from "../panels/code.tsx";
 import { stopwatch, strings } from "../strings.ts";
+import type { Keeper } from "./keeper.ts";
 import type { Preview } from "./preview.ts";
 
 interface Props {
   readonly lab: Lab;
-  readonly shown: ReadonlySignal<boolean>;
+  readonly received: Keeper["received"];
+  /** Returns to the learner's own run. */
+  leave(): void;
   /** The ID of the exercise whose task the page displays anyway. */
   readonly displayed: string | undefined;
 }
 
-export function SharedRun({ lab, shown, displayed }: Props) {
-  if (!shown.value) {
+export function SharedRun({ lab, received, leave, displayed }: Props) {
+  const from = received.value?.from;
+  const preview = lab.runs.preview.value;
+  if (from === undefined && preview === null) {
     return null;
   }
   const { exercise } = lab.watched();
-  const preview = lab.runs.preview.value;
   return (
     <div class="lookback shared-run">
       <p class="lookback-words" role="status">
-        {preview === null ? strings.sharedRun(exercise?.title ?? "") : statusOf(preview)}
+        {preview === null ? from && strings.receivedRun(from, exercise?.title ?? "") : statusOf(preview)}
       </p>
       {preview !== null && <Simulated lab={lab} end={preview.end} />}
       <button type="button" class="button is-small" onClick={leave}>
@@ -54,12 +57,4 @@ function statusOf(preview: Preview): string {
 
 function Simulated({ lab, end }: { lab: Lab; end: number }) {
   return <progress aria-label={strings.simulated} value={lab.end.value} max={end} />;
-}
-
-/** Opens the page again without the run, which returns to the learner's own. */
-function leave(): void {
-  const address = new URL(location.href);
-  address.hash = "";
-  address.searchParams.delete("watch");
-  location.replace(address);
 }

@@ -17,6 +17,20 @@ export interface Branch {
   /** Where it left the run before it, in microseconds; 0 for the first. */
   readonly from: number;
   readonly recording: Recording;
+  /** When it began, in milliseconds since 1970. Absent in what earlier releases stored. */
+  readonly began?: number;
+  /** Absent until its exercise has a verdict. */
+  readonly result?: Result;
+}
+
+const RESULTS = ["passed", "failed", "revealed"] as const;
+export type Result = (typeof RESULTS)[number];
+
+/** Marks a run that the learner did not make in this browser. */
+export interface Received {
+  readonly from: "link" | "file";
+  /** How many inputs it came with. */
+  readonly inputs: number;
 }
 
 /** A run as it was left, with those that it came from. */
@@ -31,6 +45,9 @@ export interface KeptRun {
   readonly over: boolean;
   /** Unsaved text in the editors of the run and its branches; absent if there is none. */
   readonly edits?: Edits;
+  /** The course ID of the person who made it. Absent in what earlier releases stored. */
+  readonly learner?: string;
+  readonly received?: Received;
 }
 
 export type Edits = Readonly<Record<string, string>>;
@@ -46,12 +63,10 @@ const RUNS = `${PREFIX}run.`;
 const RECORDINGS = `${PREFIX}recording.`;
 /** Starts the names, after PREFIX, of the copies of work that a workshop server has confirmed. */
 export const COPIES = "class.sent.";
-/** More than this of one place are of tabs long closed. */
-const MAX_OF_A_PLACE = 3;
 
 /** writeRun is an entry's text; its time comes first, to be read without the rest. */
-export function writeRun({ saved, run, branches, draft, over, edits }: KeptRun): string {
-  return JSON.stringify({ version: VERSION, saved, run, branches, draft, over, ...editsOf(edits) });
+export function writeRun({ saved, run, branches, draft, over, edits, learner, received }: KeptRun): string {
+  return JSON.stringify({ version: VERSION, saved, run, branches, draft, over, ...editsOf(edits), learner, received });
 }
 
 /** readRun takes an entry's text, or a recording alone; null if it cannot be understood. Of its branches those are left out that cannot. */
@@ -66,7 +81,7 @@ export function readRun(text: string): KeptRun | null {
       return null;
     }
     const branches = Array.isArray(kept.branches) ? kept.branches.map(branchOf).filter((branch) => branch !== null) : [];
-    return { saved: Number(kept.saved) || 0, run, branches, draft: typeof kept.draft === "string" ? kept.draft : "", over: kept.over === true, ...editsOf(kept.edits) };
+    return { saved: Number(kept.saved) || 0, run, branches, draft: typeof kept.draft === "string" ? kept.draft : "", over: kept.over === true, ...editsOf(kept.edits), ...ownerOf(kept) };
   } catch {
     return null;
   }
@@ -77,10 +92,18 @@ function editsOf(value: unknown): { edits?: Edits } {
   return texts.length === 0 ? {} : { edits: Object.fromEntries(texts) };
 }
 
+function ownerOf({ learner, received }: Partial<KeptRun>): Pick<KeptRun, "learner" | "received"> {
+  return {
+    ...(typeof learner === "string" && { learner }),
+    ...(received && { received: { from: received.from === "file" ? "file" : "link", inputs: Number(received.inputs) || 0 } }),
+  };
+}
+
 function branchOf(value: unknown): Branch | null {
   try {
-    const { id, from, recording } = value as Branch;
-    return Number.isInteger(id) && id > 0 && from >= 0 ? { id, from, recording: checkRecording(recording) } : null;
+    const { id, from, recording, began, result } = value as Branch;
+    const notes = { ...(typeof began === "number" && { began }), ...(result && RESULTS.includes(result) && { result }) };
+    return Number.isInteger(id) && id > 0 && from >= 0 ? { id, from, recording: checkRecording(recording), ...notes } : null;
   } catch {
     return null;
   }
@@ -92,78 +115,78 @@ export function entryOf(place: string, now: number): string {
   return `${RUNS}${place}.${now.toString(36)}${chance.toString(36).padStart(4, "0")}`;
 }
 
-/** newest is the name of the entry that was written last for a place; null if there is none. */
-export function newest(shelf: Shelf, place: string): string | null {
-  const old = `${RECORDINGS}${place}`;
-  return entriesOf(shelf, place).at(-1)?.name ?? ((shelf.getItem(old) ?? "") === "" ? null : old);
-}
-
 /** A run that was kept, and the name of its entry. */
 export interface Found {
   readonly name: string;
   readonly kept: KeptRun;
 }
 
-/** Returns the latest readable run of a place that is accepted, or null. */
-export function latestRun(shelf: Shelf, place: string, accepts: (kept: KeptRun) => boolean): Found | null {
-  const newestFirst = entriesOf(shelf, place).map(({ name }) => name).reverse();
-  for (const name of [...newestFirst, `${RECORDINGS}${place}`]) {
-    const kept = readRun(shelf.getItem(name) ?? "");
-    if (kept !== null && accepts(kept)) {
-      return { name, kept };
-    }
-  }
-  return null;
+/** Returns the readable entries of some places. Those of the first place come first, and within a place the newest. */
+export function storedRuns(shelf: Shelf, places: readonly string[]): Found[] {
+  return places.flatMap((place) => {
+    const prefix = `${RUNS}${place}.`;
+    const entries = names(shelf, prefix).filter((name) => !name.slice(prefix.length).includes("."));
+    return [...entries.reverse(), `${RECORDINGS}${place}`]
+      .map((name) => ({ name, kept: readRun(shelf.getItem(name) ?? "") }))
+      .filter((found): found is Found => found.kept !== null)
+      .map(({ name, kept }) => ({ name, kept: dated(kept) }))
+      .sort((a, b) => b.kept.saved - a.kept.saved);
+  });
 }
 
-/** keep writes an entry, and lets the oldest runs go if there is no room; false if it is too large all the same. */
-export function keep(shelf: Shelf, place: string, name: string, text: string): boolean {
-  const others = entriesOf(shelf, place).filter((entry) => entry.name !== name);
-  others.slice(0, Math.max(0, others.length + 1 - MAX_OF_A_PLACE)).forEach((entry) => shelf.removeItem(entry.name));
+/** Of a run that an earlier release stored, only the time of its entry is known. */
+function dated(kept: KeptRun): KeptRun {
+  const withTime = (run: Branch): Branch => ({ began: kept.saved, ...run });
+  return { ...kept, run: withTime(kept.run), branches: kept.branches.map(withTime) };
+}
+
+/** Writes an entry, and removes the oldest runs if there is no room. If it still does not fit, they are put back. */
+export function keep(shelf: Shelf, name: string, text: string): boolean {
+  const removed = new Map<string, string>();
   for (;;) {
     try {
       shelf.setItem(name, text);
       return true;
     } catch {
-      if (!makeRoom(shelf, name)) {
+      const spare = largestCopy(shelf) ?? oldestRun(shelf, name);
+      if (spare === undefined) {
+        removed.forEach((was, other) => shelf.setItem(other, was));
         return false;
       }
+      removed.set(spare, shelf.getItem(spare) ?? "");
+      shelf.removeItem(spare);
     }
   }
 }
 
 /** Removes the largest copy of sent work. Returns false if there is none. */
 export function dropCopy(shelf: Shelf): boolean {
-  const sizeOf = (name: string): number => shelf.getItem(name)?.length ?? 0;
-  const [copy] = names(shelf, PREFIX + COPIES).sort((a, b) => sizeOf(b) - sizeOf(a));
-  if (copy !== undefined) {
-    shelf.removeItem(copy);
-  }
-  return copy !== undefined;
+  return remove(shelf, largestCopy(shelf));
 }
 
-/** Removes a copy of sent work, or else the run that was left longest ago, except one. Returns false if there is none. */
-export function makeRoom(shelf: Shelf, but = ""): boolean {
-  if (dropCopy(shelf)) {
-    return true;
+/** Removes a copy of sent work, or else the run that was left longest ago. Returns false if there is none. */
+export function makeRoom(shelf: Shelf): boolean {
+  return remove(shelf, largestCopy(shelf) ?? oldestRun(shelf, ""));
+}
+
+function remove(shelf: Shelf, name: string | undefined): boolean {
+  if (name !== undefined) {
+    shelf.removeItem(name);
   }
+  return name !== undefined;
+}
+
+function largestCopy(shelf: Shelf): string | undefined {
+  const sizeOf = (name: string): number => shelf.getItem(name)?.length ?? 0;
+  return names(shelf, PREFIX + COPIES).sort((a, b) => sizeOf(b) - sizeOf(a))[0];
+}
+
+function oldestRun(shelf: Shelf, but: string): string | undefined {
   const [oldest] = names(shelf, PREFIX)
     .filter((name) => name !== but && (name.startsWith(RUNS) || name.startsWith(RECORDINGS)) && shelf.getItem(name) !== "")
     .map((name) => ({ name, saved: savedAt(shelf, name) }))
     .sort((a, b) => a.saved - b.saved);
-  if (oldest !== undefined) {
-    shelf.removeItem(oldest.name);
-  }
-  return oldest !== undefined;
-}
-
-/** entriesOf are those of a place, the newest last. */
-function entriesOf(shelf: Shelf, place: string): { readonly name: string; readonly saved: number }[] {
-  const prefix = `${RUNS}${place}.`;
-  return names(shelf, prefix)
-    .filter((name) => !name.slice(prefix.length).includes("."))
-    .map((name) => ({ name, saved: savedAt(shelf, name) }))
-    .sort((a, b) => a.saved - b.saved);
+  return oldest?.name;
 }
 
 function names(shelf: Shelf, prefix: string): string[] {

@@ -1,20 +1,16 @@
-/** The lines over the time controls for somebody who comes back: the run is as it was left, or a finished one is kept; and whose lab it is. */
+/** The lines over the time controls for somebody who comes back: the run is as it was left, and whose lab it is. */
 
-import type { Signal } from "@preact/signals";
 import { workshopLabMissing } from "../class/labs.ts";
 import type { Lab } from "../lab.ts";
 import { strings } from "../strings.ts";
-import type { Found } from "./keeper.ts";
+import type { Keeper } from "./keeper.ts";
 
 /** What the page does for somebody who comes back. */
 export interface Returning {
-  /** A finished run that was kept, while it is offered. */
-  readonly offered: Signal<Found | null>;
-  /** Shows the run that is offered. */
-  openOffered(): void;
+  readonly received: Keeper["received"];
   goOn(): void;
-  startOver(): void;
-  focusTerminal(): void;
+  /** Null if the page has its own button for that. */
+  readonly startOver: (() => void) | null;
 }
 
 export function Welcome({ lab, returning }: { lab: Lab; returning: Returning }) {
@@ -46,52 +42,30 @@ function MissingLab({ lab }: { lab: Lab }) {
 }
 
 function SavedRun({ lab, returning }: { lab: Lab; returning: Returning }) {
-  const { offered } = returning;
+  const { startOver } = returning;
   const failed = lab.health.value.is === "failed";
-  if (lab.pace.returned.value && !failed && lab.watched().exercise?.verdict?.passed === false) {
-    return null; // the exercise's message has the result and the way out
+  if (!lab.pace.returned.value || (lab.arriving.value && !failed)) {
+    return null;
   }
-  if (lab.pace.returned.value && (failed || !lab.arriving.value)) {
-    return (
-      <div class="lookback is-back">
-        <p class="lookback-words" role="status">
-          {failed ? strings.returnedLater : <WhereOne lab={lab} />}
-        </p>
-        {failed ? null : (
-          <button type="button" class="button is-small is-main" onClick={() => returning.goOn()}>
-            {strings.goOn}
-          </button>
-        )}
-        <button type="button" class="button is-small" onClick={() => returning.startOver()}>
-          {strings.startOver}
-        </button>
-      </div>
-    );
-  }
-  if (offered.value === null) {
+  // The result of an exercise, and the bar of somebody else's run, each have their own next action.
+  if (!failed && (lab.watched().exercise?.verdict || returning.received.value !== null)) {
     return null;
   }
   return (
-    <div class="lookback">
-      <p class="lookback-words">{strings.lastRun(titleOf(offered.value))}</p>
-      <button type="button" class="button is-small" onClick={() => returning.openOffered()}>
-        {strings.goOn}
-      </button>
-      <button type="button" class="button is-small is-quiet" onClick={() => (offered.value = null)}>
-        {strings.lastRunClose}
-      </button>
+    <div class="lookback is-back">
+      <p class="lookback-words" role="status">
+        {failed ? strings.returnedLater : strings.returnedTo(lab.watched().exercise?.title ?? "")}
+      </p>
+      {failed ? null : (
+        <button type="button" class="button is-small is-main" onClick={() => returning.goOn()}>
+          {strings.goOn}
+        </button>
+      )}
+      {startOver !== null && (
+        <button type="button" class="button is-small" onClick={startOver}>
+          {strings.startOver}
+        </button>
+      )}
     </div>
   );
-}
-
-function WhereOne({ lab }: { lab: Lab }) {
-  const { exercise } = lab.watched();
-  return <>{exercise !== null && exercise.verdict !== null ? strings.returnedToEnd(exercise.title) : strings.returnedTo(exercise?.title ?? "")}</>;
-}
-
-/** titleOf is that of the run's exercise, which its recording has with it. */
-function titleOf({ kept }: Found): string {
-  const entered = kept.run.recording.inputs.find(([, input]) => input.type === "exercise")?.[1];
-  const spec = entered?.type === "exercise" ? (entered.spec as { readonly title?: unknown }) : null;
-  return typeof spec?.title === "string" ? spec.title : "";
 }

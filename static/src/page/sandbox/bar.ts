@@ -141,7 +141,7 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   enable(machines);
   onClick(document.getElementById("fresh"), restart);
   if (demo !== null) {
-    const run = { ...choose(), script: demo.script };
+    const run = { ...choose(), script: demo.script, linked: true };
     onClick(document.getElementById("demo-again"), () => open(run));
     return run;
   }
@@ -150,7 +150,7 @@ export function bindSandbox(open: (choice: Choice) => void): Choice {
   }
   return "invalid" in scenario
     ? { ...choose(), script: `echo '${badCase(scenario.invalid)}'` }
-    : { world: { members: scenario.members }, script: scriptOf(scenario) };
+    : { world: { members: scenario.members }, script: scriptOf(scenario), linked: true };
 }
 
 /** A link that describes a cluster does not get the sites of an earlier visit. */

@@ -4,7 +4,7 @@
  * fragment never leaves the browser: no server sees the run.
  */
 
-import { MAX_BYTES, parseRecording, type Recording, writeRecording } from "../../core/recording.ts";
+import { MAX_BYTES, parseRecording, type Recording, TICK_MICROS, writeRecording } from "../../core/recording.ts";
 
 /** The version of the fragment's own layout. */
 const FORMAT = "1";
@@ -15,6 +15,15 @@ export const MAX_LINK_CHARS = 16_000;
 export interface SharedRun {
   readonly recording: Recording;
   readonly at: number | null;
+}
+
+/**
+ * Ends a recording at the instant that the page shows, counted from its first tick. The simulation runs a little ahead
+ * of the page, and may already have elected the leader that the sender has not seen. No input is cut off.
+ */
+export function momentOf(recording: Recording, micros: number): Recording {
+  const afterInputs = (recording.inputs.at(-1)?.[0] ?? 0) + 1;
+  return { ...recording, ticks: Math.min(recording.ticks, Math.max(afterInputs, Math.ceil(micros / TICK_MICROS))) };
 }
 
 /** linkTo is the address that shows a run at an instant on the page at `page`. */

@@ -10,15 +10,16 @@ import { element, tell as inform } from "../course/dialog.ts";
 import { requestDialog, showWhenLoaded } from "../course/pending.ts";
 import type { Lab } from "../lab.ts";
 import { Reigns } from "../panels/reigns.tsx";
+import type { Received } from "../runs/store.ts";
 import { stopwatch, strings } from "../strings.ts";
 import { ARCHIVE_NAME, isArchive, readArchive, writeArchive } from "./archive.ts";
 import { embedPart } from "./embedding.ts";
 import { chooseFile, isSnapshot, readRecording, save as saveFile, saveRecording, takeDrops } from "./files.ts";
-import { linkTo, MAX_LINK_CHARS, readFragment } from "./link.ts";
+import { linkTo, MAX_LINK_CHARS, momentOf, readFragment } from "./link.ts";
 import { storyOf } from "./story.ts";
 
-/** Shows a run at an instant; null is its end. `linked` means that it came from the page's address. */
-export type OpenRun = (recording: Recording, at: number | null, linked: boolean) => void;
+/** Shows a run at an instant; null is its end. */
+export type OpenRun = (recording: Recording, at: number | null, from: Received["from"]) => void;
 
 const snapshots = () => import("../snapshots/index.ts").catch(() => inform(strings.dockTabs.snapshots, strings.panelFailed));
 
@@ -51,7 +52,7 @@ export class Sharing {
   async openLink(): Promise<boolean> {
     try {
       const shared = await readFragment(location.hash);
-      return shared !== null && !this.refusesInExam() && this.show(shared.recording, shared.at, [], true);
+      return shared !== null && !this.refusesInExam() && this.show(shared.recording, shared.at, [], "link");
     } catch (error) {
       this.refuse(strings.openedBroken(error instanceof Error ? error.message : String(error)), null);
       return false;
@@ -65,23 +66,27 @@ export class Sharing {
     if (isConfidential(recording.inputs)) {
       const offer = (chosen: Recording, whole: boolean): void => void this.offer(chosen, whole, requestDialog());
       await showWhenLoaded(import("../snapshots/index.ts"), ({ release }) => release(this.lab, offer), isWanted);
-    } else if (this.lab.runs.replay.running) {
-      await this.offer(recording, true, isWanted); // the history is too short to tell whether the run has settled
     } else {
-      await this.offer(settled(recording, this.lab.history), true, isWanted);
+      await this.offer(recording, true, isWanted);
     }
   }
 
   /** Unless the recording is that of the `shown` run, nothing of that run's events is offered. */
-  private async offer(recording: Recording, shown: boolean, isWanted: () => boolean): Promise<void> {
+  private async offer(run: Recording, shown: boolean, isWanted: () => boolean): Promise<void> {
+    const { lab } = this;
+    const isWhole = shown && !lab.runs.replay.running;
     const at = shown ? this.instant() : null;
-    const story = shown && !this.lab.runs.replay.running ? this.preview() : "";
+    // A link shows what the sender sees. A file is for a grader, so it has the time that the goals may still need.
+    const moment = isWhole && at === null ? momentOf(run, lab.now - lab.journal.bootMicros) : run;
+    const recording = isWhole ? settled(run, lab.history) : run;
+    const opensAt = isWhole ? (at ?? lab.now) : at;
+    const story = isWhole ? this.preview() : "";
     const dialog = element("dialog", "dialog share");
     const title = element("h2", "dialog-title", strings.shareTitle);
     title.id = "share-title";
     dialog.setAttribute("aria-labelledby", title.id);
     const close = closer(dialog);
-    const link = await linkTo(location.href.replace(/#.*$/, ""), { recording, at });
+    const link = await linkTo(location.href.replace(/#.*$/, ""), { recording: moment, at });
     if (!isWanted()) {
       return;
     }
@@ -97,7 +102,7 @@ export class Sharing {
       button(strings.shareOpen, open, "link-button"),
     );
     row.lastElementChild?.setAttribute("title", strings.shareDrop);
-    const main = long ? filePart(recording, link.length) : linkPart(link, at);
+    const main = long ? filePart(recording, link.length) : linkPart(link, opensAt);
     const text = element("p", "dialog-text", shown ? strings.shareText : strings.shareKeysOnly);
     dialog.append(title, close, text, story, main, row, embedPart(this.place, recording, long ? "" : new URL(link).hash), reportPart(recording));
     if (shown && recording.exercise === undefined) {
@@ -189,13 +194,13 @@ export class Sharing {
   }
 
   /** show replays a run with the lab that made it; without that lab it can only be looked at, if its events came along. */
-  private show(recording: Recording, at: number | null, events: readonly Event[] = [], linked = false): boolean {
+  private show(recording: Recording, at: number | null, events: readonly Event[] = [], from: Received["from"] = "file"): boolean {
     const { labs } = this.lab;
     if (labs.of(recording.lab) === null) {
       this.refuse(strings.openedOther(recording.lab.slice(0, 8), labs.today.sha256.slice(0, 8)), recording, events);
       return false;
     }
-    this.open(recording, at, linked);
+    this.open(recording, at, from);
     return true;
   }
 

@@ -14,7 +14,7 @@ export const grading = {
   currentMessage: "Current message",
   exerciseStarting: "Starting the exercise…",
   loadingRun: "Loading the run…",
-  sharedResult: "This is someone else’s result. It does not count for you.",
+  sharedResult: "This run came from a link or a file. It does not count for you.",
   beforeExercise: "You are looking at a moment before the exercise began",
   notAnAttempt: "This cluster is not graded. Start over to begin the exercise.",
   gradedAsYouGo: "Type commands in the terminal. The lab grades your work as you go.",
@@ -27,8 +27,6 @@ export const grading = {
   verdictDeducted: (points: string) => `${points}, because a rule was broken`,
   ruleBroken: "Fix this first",
   earlierMessages: (n: number) => `Earlier messages (${n})`,
-  sharedRun: (exercise: string) =>
-    `You are viewing someone else’s run${exercise === "" ? "" : ` of “${exercise}”`}. Typing continues it as your own.`,
   simulatingTo: (instant: string) =>
     `Simulating this run to ${instant || "its end"}, where anything that you type will run. Press play to watch it meanwhile.`,
   simulatingRest: "The rest of this run is still being simulated.",

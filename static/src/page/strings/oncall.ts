@@ -9,9 +9,6 @@ export const text = inLocale({
   noMatch: "This site has no incident that matches the link. Choose a difficulty instead.",
   loadFailed: "The incident could not load. Check your connection and try again.",
   notAssigned: "Your workshop’s incident is not available. Check that the item is open and the server is reachable.",
-  replaceTitle: "Abandon your current incident?",
-  replaceText: (number: number) => `Incident ${number} is still open. Starting another one discards your work on it.`,
-  replaceYes: "Abandon it",
 
   incident: (number: number) => `Incident ${number}`,
   assigned: "Workshop incident",

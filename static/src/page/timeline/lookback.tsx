@@ -2,8 +2,9 @@
 
 import { UNTILS, type Until } from "../../core/until.ts";
 import type { Lab } from "../lab.ts";
+import { hasOtherRuns, type RunsHost, RunsList } from "../runs/list.tsx";
 import type { Spotlight } from "../runs/view.ts";
-import { stopwatch, strings } from "../strings.ts";
+import { strings } from "../strings.ts";
 import { askCondition } from "./untilform.ts";
 
 const CONDITION = "condition";
@@ -38,20 +39,21 @@ export function RunUntil({ lab, off }: { lab: Lab; off: boolean }) {
 }
 
 /** LookBack is the bar over the time controls while an earlier instant is shown, while there are other runs, or while an earlier release's lab runs. */
-export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
+export function LookBack({ host, wentOn }: { host: RunsHost; wentOn: () => void }) {
+  const { lab } = host;
   const evidence = lab.spotlight.value?.evidence !== undefined; // it has its own caption and buttons
   const unsettled = lab.runs.preview.value !== null && lab.runs.awaited.value; // the viewer has not chosen this instant
   const back = !lab.live.value && !evidence && !unsettled;
-  const branches = lab.runs.left.value;
+  const hasRuns = hasOtherRuns(host) && lab.following.value === null;
   const spotlight = evidence ? null : lab.spotlight.value;
   const archive = lab.archive.value;
   const made = lab.runs.made.value;
   const wordy = spotlight !== null || archive !== null || made !== null;
-  if (!back && !wordy && branches.length === 0) {
+  if (!back && !wordy && !hasRuns) {
     return null;
   }
   // The list of runs waits until the rewind ends, because another row would take the diagram's room.
-  const listsRuns = branches.length > 0 && (wordy || !back);
+  const listsRuns = hasRuns && (wordy || !back);
   return (
     <div class={`lookback${back ? " is-back" : ""}${wordy ? "" : " is-short"}`}>
       {spotlight === null ? null : <Caption lab={lab} spotlight={spotlight} />}
@@ -72,7 +74,7 @@ export function LookBack({ lab, wentOn }: { lab: Lab; wentOn: () => void }) {
           <BranchButton lab={lab} wentOn={wentOn} />
         </>
       ) : null}
-      {listsRuns ? <Runs lab={lab} /> : null}
+      {listsRuns ? <RunsList host={host} /> : null}
       {made === null ? null : <span class="lookback-made">{strings.madeWith(made)}</span>}
     </div>
   );
@@ -101,20 +103,4 @@ export function BranchButton({ lab, wentOn }: { lab: Lab; wentOn: () => void }) 
 function goOn(lab: Lab, wentOn: () => void): void {
   void lab.branch();
   wentOn();
-}
-
-function Runs({ lab }: { lab: Lab }) {
-  const all = [...lab.runs.left.value, lab.runs.shown.value].sort((a, b) => a.id - b.id);
-  return (
-    <label class="runs">
-      <span>{strings.runs}</span>
-      <select value={String(lab.runs.shown.value.id)} onChange={(event) => void lab.runs.switchTo(Number(event.currentTarget.value))}>
-        {all.map(({ id, from }) => (
-          <option key={id} value={String(id)}>
-            {strings.runName(id, from === 0 ? "" : stopwatch(from))}
-          </option>
-        ))}
-      </select>
-    </label>
-  );
 }
