@@ -33,7 +33,7 @@ import { Goals } from "./panels/goals.tsx";
 import { MemberMenu, MenuView } from "./panels/menu.tsx";
 import { Overlay } from "./panels/overlay.tsx";
 import { StageHead, StageTwin } from "./panels/summary.tsx";
-import { bindTimeKeys, TimeBar, TimeEnd, TimeNote } from "./panels/timebar.tsx";
+import { bindTimeKeys, Rewind, TimeBar, TimeEnd, TimeNote } from "./panels/timebar.tsx";
 import { bindControls, showAllControls } from "./panels/visibility.ts";
 import { PreludeTransport } from "./prelude.ts";
 import type { RunbookActions } from "./runbook/runbook.tsx";
@@ -163,6 +163,7 @@ class Bench {
     this.furnishings = [
       () => render(h(StageHead, { lab: this.lab, tool: gestures.tool, undo }), part("stage-head")),
       () => render(h(TimeBar, { lab: this.lab }), part("timebar")),
+      () => render(h(Rewind, { lab, marks: timeline }), part("time-rewind")),
       () => render(h(TimeEnd, { lab: this.lab, share: () => void this.sharing.dialog(), projector }), part("time-end")),
       () => render(h(DockTabs, { dock }, h(DockTools, { dock, layout })), part("dock-tabs")),
       () => render(h(CompactDiagram, { lab, layout, openMenu: (...place) => this.menu.show(...place) }), part("stage-compact")),

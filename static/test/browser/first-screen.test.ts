@@ -75,7 +75,7 @@ test("a hidden control appears when a shortcut or evidence needs it", async () =
   await page.locator(".member[tabindex='0']").press("p");
   await button(/^Play/).waitFor();
   await page.keyboard.press("p");
-  await page.locator("#time-row").waitFor({ state: "hidden" });
+  await page.locator("#timeline").waitFor({ state: "hidden" });
 
   await page.keyboard.press("Alt+m");
   await button("Maximize Terminal").click();
@@ -86,6 +86,18 @@ test("a hidden control appears when a shortcut or evidence needs it", async () =
   await page.locator(".why-links").getByRole("button", { name: /log/ }).first().click();
   await page.getByRole("tab", { name: "Logs", selected: true }).waitFor();
   await button("Back to now").click();
+});
+
+test("Share and Rewind have labels while the timeline is hidden", async () => {
+  const page = await open(LAPTOP);
+  await visit.type("echo on''ce");
+  await visit.shows("once");
+  assert.equal(await page.locator("#time-row").innerText(), "Rewind\nShare");
+  await button("Share this run").click();
+  await button("Copy the link").press("Escape");
+  await button("Rewind").click();
+  await button("Back to now").waitFor();
+  await page.getByRole("slider", { name: "Timeline" }).waitFor();
 });
 
 test("a menu has the actions that its lesson uses, and offers the others", async () => {

@@ -6,6 +6,7 @@ import type { Lab } from "../lab.ts";
 import { stopwatch, strings } from "../strings.ts";
 import type { Projector } from "../stage/projector.ts";
 import { RunUntil } from "../timeline/lookback.tsx";
+import { reveal } from "./visibility.ts";
 
 /** The slider counts powers of ten in hundredths: -200 is 1/100x, 200 is 100x. */
 const SLIDER_MAX = 200;
@@ -33,6 +34,20 @@ export function TimeBar({ lab }: { lab: Lab }) {
   );
 }
 
+/** Goes back to the previous marker. It is there even while a lesson hides the timeline, which it brings up. */
+export function Rewind({ lab, marks }: { lab: Lab; marks: { markBefore(): void } }) {
+  const rewind = (): void => {
+    reveal("timeline");
+    marks.markBefore();
+  };
+  return (
+    <button type="button" class="time-action" disabled={lab.health.value.is !== "running"} title={strings.rewindTitle} onClick={rewind}>
+      <Icon path="M13 4.5L8 8l5 3.5zM8 4.5L3 8l5 3.5z" solid />
+      {strings.rewind}
+    </button>
+  );
+}
+
 /** TimeEnd is the clock, and what one does with the run. */
 export function TimeEnd({ lab, share, projector }: { lab: Lab; share: () => void; projector: Projector }) {
   const off = lab.health.value.is !== "running";
@@ -43,8 +58,9 @@ export function TimeEnd({ lab, share, projector }: { lab: Lab; share: () => void
         {stopwatch(lab.clock.value)}
       </span>
       {!lab.confined.value && !lab.relayed.value && (
-        <button type="button" class="icon-button" disabled={off} title={strings.share} aria-label={strings.share} onClick={share}>
+        <button type="button" class="time-action" disabled={off} aria-label={strings.share} onClick={share}>
           <Icon path="M10.5 4.5L8 2 5.5 4.5M8 2v8M4.5 7H3.5v6.5h9V7h-1" />
+          {strings.shareShort}
         </button>
       )}
       <button type="button" class="icon-button" aria-pressed={projector.on.value} title={strings.fullStageTitle} aria-label={strings.fullStage} onClick={() => projector.toggle()}>

@@ -124,6 +124,9 @@ function bindTimeline(lab: Lab): void {
   });
   lab.pace.speed.subscribe((speed) => speed !== 1 && reveal("timeline"));
   for (const type of ["focusin", "pointerdown"]) {
-    document.getElementById("time-row")?.addEventListener(type, () => reveal("timeline"));
+    // Not for Share and Rewind, which would move from under the pointer.
+    for (const id of ["timebar", "timeline"]) {
+      document.getElementById(id)?.addEventListener(type, () => reveal("timeline"));
+    }
   }
 }

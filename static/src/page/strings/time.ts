@@ -68,8 +68,11 @@ export const time = {
   runName: (id: number, from: string) => (from === "" ? `Run ${id}` : `Run ${id}, from ${from}`),
 
   share: "Share this run",
+  shareShort: "Share",
+  rewind: "Rewind",
+  rewindTitle: "Go back to the previous marker on the timeline",
   shareTitle: "Share this run",
-  shareText: "Anyone who opens the link sees exactly the same run and can continue from any point.",
+  shareText: "Anyone who opens the link sees this run at this moment, and can rewind it or play on.",
   shareKeysOnly: "This copy has the snapshot's key names, leases, user names and roles, but no values or commands.",
   shareStory,
   shareLink: "Link",
