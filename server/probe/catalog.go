@@ -129,7 +129,7 @@ var catalog = []harm{
 	{"a machine powered off", damage.Member, etcdHost, runsEtcd + " && lab power HOST off", holds("M in members and not M.up")},
 	{
 		"the data directory deleted", damage.Restart, etcdHost, runsEtcd + " && ssh HOST rm -r /var/lib/etcd/member",
-		holds(`M.up and M.data_dir == "/var/lib/etcd"`) + " && ssh HOST test ! -e /var/lib/etcd/member",
+		holds(`M.up and M in members and M.data_dir == "/var/lib/etcd"`) + " && ssh HOST test ! -e /var/lib/etcd/member",
 	},
 	blocks("the client port blocked", damage.ClientPort, etcdHost, "2379", runsEtcd),
 	blocks("the peer port blocked", damage.Peers, etcdHost, "2380", runsEtcd+" && "+holds("len([m for m in members if m.up]) > 1")),
