@@ -17,16 +17,22 @@ import (
 // even if the owner forgets the variable.
 const ReplaceVariable = "QUORUMLAB_REPLACE_LAB"
 
+// FirstVariable names the lab of a first deployment, which may go to a site that cannot be read yet. It has no effect
+// on a build of another lab, so it does no harm if the owner forgets it.
+const FirstVariable = "QUORUMLAB_FIRST_LAB"
+
 const (
-	timeout      = 30 * time.Second
-	maxPageBytes = 4 << 20
+	timeout         = 30 * time.Second
+	maxPageBytes    = 4 << 20
+	shortHashLength = 10 // as in a lab's file name
 )
 
 // labFile matches a lab's address in a page of any release.
 var labFile = regexp.MustCompile(`\blab-([0-9a-f]{10})\.wasm`)
 
 // CheckLabs returns an error with instructions if the site at siteURL has a lab that is not in labs, which are the
-// SHA-256 hashes of the new site's. getenv reads Netlify's build variables. The note says why the build may continue.
+// SHA-256 hashes of the new site's, starting with its own. A site that cannot be read is an error too. getenv reads
+// Netlify's build variables. The note says why the build may continue.
 func CheckLabs(ctx context.Context, siteURL string, labs []string, getenv func(string) string) (note string, err error) {
 	if deployContext := getenv("CONTEXT"); deployContext != "" && deployContext != "production" {
 		return "not a production build, so the published lab stays", nil
@@ -40,14 +46,13 @@ func CheckLabs(ctx context.Context, siteURL string, labs []string, getenv func(s
 		return "no lab is published at " + siteURL + " yet", nil
 	}
 	if err != nil {
-		// Before its first deployment, a domain may have no address or certificate, or ask for a password.
-		cached := getenv("CACHED_COMMIT_REF")
-		wasBuilt := cached != "" && cached != getenv("COMMIT_REF")
-		isFailing := status >= http.StatusInternalServerError || status == http.StatusTooManyRequests
-		if wasBuilt || isFailing {
-			return "", fmt.Errorf(unreadable, siteURL, err, ReplaceVariable)
+		// Only the owner can tell a new domain from a published site that is down. Netlify's variables cannot, because
+		// its cache can be cleared or expire.
+		own := labs[0][:shortHashLength]
+		if strings.TrimSpace(getenv(FirstVariable)) == own {
+			return "the site cannot be read, but " + FirstVariable + " names this lab as that of the first deployment", nil
 		}
-		return fmt.Sprintf("warning: assuming a first deployment, because the published site cannot be read: %v", err), nil
+		return "", fmt.Errorf(unreadable, siteURL, err, FirstVariable, own, ReplaceVariable)
 	}
 	lost := slices.DeleteFunc(published, func(short string) bool {
 		return slices.ContainsFunc(labs, func(lab string) bool { return strings.HasPrefix(lab, short) })
@@ -63,8 +68,14 @@ func CheckLabs(ctx context.Context, siteURL string, labs []string, getenv func(s
 }
 
 const unreadable = `cannot tell which lab is published at %s: %w
-The published site is unchanged. Retry the deployment when it responds. If it is private, set the environment
-variable %s to any in the project's settings, and run "make keep" before each update yourself`
+Nothing was deployed, because learners might lose the runs that they saved or shared.
+
+If the site has been deployed before, retry the deployment when the site responds.
+
+If this is its first deployment, set the environment variable %s to "%s" in the project's
+settings, and retry the deployment. The variable applies only to this lab, so you can leave it set.
+
+If the site is private, set %s to "any" instead, and run "make keep" before each update yourself`
 
 const stranding = `this build lacks the lab %[2]s, which is published at %[1]s.
 Learners could no longer open the runs that they saved or shared with it. The published site is unchanged.

@@ -31,7 +31,7 @@ func TestAProductionBuildKeepsThePublishedLabs(t *testing.T) {
 
 	type variables = map[string]string
 	rebuilt := variables{"CONTEXT": "production", "COMMIT_REF": "b", "CACHED_COMMIT_REF": "a"}
-	first := variables{"CONTEXT": "production", "COMMIT_REF": "a", "CACHED_COMMIT_REF": "a"}
+	uncached := variables{"CONTEXT": "production", "COMMIT_REF": "a", "CACHED_COMMIT_REF": "a"}
 	for name, test := range map[string]struct {
 		status    int // 0 refuses connections
 		body      string
@@ -40,21 +40,25 @@ func TestAProductionBuildKeepsThePublishedLabs(t *testing.T) {
 		stops     bool
 		want      string
 	}{
-		"the same lab":         {200, string(page), same, rebuilt, false, "has every lab"},
-		"a kept lab":           {200, string(page), append(changed, current), rebuilt, false, "has every lab"},
-		"another lab":          {200, string(page), changed, first, true, "lacks the lab " + current[:10]},
-		"a release is missing": {200, string(page), same[:len(same)-1], rebuilt, true, same[len(same)-1][:10]},
-		"a preview":            {200, string(page), changed, variables{"CONTEXT": "deploy-preview"}, false, "not a production"},
-		"this lab may go":      {200, string(page), changed, variables{ReplaceVariable: current[:10]}, false, "removing"},
-		"another lab could go": {200, string(page), changed, variables{ReplaceVariable: "0123456789"}, true, "make keep"},
-		"any lab may go":       {401, "", changed, variables{ReplaceVariable: "any"}, false, "warning"},
-		"nothing is published": {404, "", changed, rebuilt, false, "yet"},
-		"a new domain":         {0, "", changed, first, false, "assuming a first deployment"},
-		"a new private site":   {401, "", changed, first, false, "assuming a first deployment"},
-		"a parked domain":      {200, "For sale", changed, first, false, "assuming a first deployment"},
-		"an outage":            {503, "", changed, first, true, "status 503"},
-		"no connection":        {0, "", changed, rebuilt, true, "cannot tell"},
-		"a sign-in page":       {200, "Sign in", changed, rebuilt, true, "not a page of Quorum Lab"},
+		"the same lab":            {200, string(page), same, rebuilt, false, "has every lab"},
+		"a kept lab":              {200, string(page), append(changed, current), rebuilt, false, "has every lab"},
+		"another lab":             {200, string(page), changed, uncached, true, "lacks the lab " + current[:10]},
+		"a release is missing":    {200, string(page), same[:len(same)-1], rebuilt, true, same[len(same)-1][:10]},
+		"a preview":               {200, string(page), changed, variables{"CONTEXT": "deploy-preview"}, false, "not a production"},
+		"this lab may go":         {200, string(page), changed, variables{ReplaceVariable: current[:10]}, false, "removing"},
+		"another lab could go":    {200, string(page), changed, variables{ReplaceVariable: "0123456789"}, true, "make keep"},
+		"any lab may go":          {401, "", changed, variables{ReplaceVariable: "any"}, false, "warning"},
+		"nothing is published":    {404, "", changed, rebuilt, false, "yet"},
+		"no cache, no address":    {0, "", changed, uncached, true, FirstVariable + ` to "0000000000"`},
+		"no cache, a password":    {401, "", changed, uncached, true, "status 401"},
+		"no cache, a firewall":    {403, "", changed, uncached, true, "status 403"},
+		"a parked domain":         {200, "For sale", changed, uncached, true, "not a page of Quorum Lab"},
+		"a first deployment":      {0, "", changed, variables{FirstVariable: "0000000000"}, false, "first deployment"},
+		"a later lab, unreadable": {0, "", append(changed, current), variables{FirstVariable: current[:10]}, true, "cannot tell"},
+		"not the first after all": {200, string(page), changed, variables{FirstVariable: "0000000000"}, true, "lacks the lab"},
+		"an outage":               {503, "", changed, uncached, true, "status 503"},
+		"no connection":           {0, "", changed, rebuilt, true, "cannot tell"},
+		"a sign-in page":          {200, "Sign in", changed, rebuilt, true, "not a page of Quorum Lab"},
 	} {
 		host := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			if r.URL.Path != "/lab/" {
