@@ -5,7 +5,7 @@ self.addEventListener("install", () => self.skipWaiting());
 self.addEventListener("activate", (event) => event.waitUntil(forget()));
 
 async function forget() {
-  const kept = (await caches.keys()).filter((name) => name.startsWith("quorumlab-"));
+  const kept = (await caches.keys()).filter((name) => /^quorumlab[ -]/.test(name));
   await Promise.all(kept.map((name) => caches.delete(name)));
   await self.registration.unregister();
   if (kept.length > 0) {

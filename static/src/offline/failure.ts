@@ -9,13 +9,16 @@ export type Failure =
   | { readonly reason: "altered"; readonly url: string }
   | { readonly reason: "other"; readonly detail: string };
 
+/** How the service worker replies when a page asks it to check its cache. */
+export type Repair = "intact" | "repaired" | Failure;
+
 export class InstallError extends Error {
   constructor(readonly failure: Failure) {
     super(`the site was not stored: ${JSON.stringify(failure)}`);
   }
 }
 
-/** The service worker deletes other caches whose names start with "quorumlab-". */
+/** All sites of an origin share it, with one entry each. */
 const CACHE = "quorumlab.failure";
 
 export function describeFailure(error: unknown): Failure {
@@ -50,6 +53,10 @@ export async function loadFailure(worker: string): Promise<Failure | undefined> 
   }
 }
 
-export async function clearFailure(): Promise<void> {
-  await caches.delete(CACHE).catch(() => undefined);
+export async function clearFailure(worker: string): Promise<void> {
+  try {
+    await (await caches.open(CACHE)).delete(worker);
+  } catch {
+    // Without Cache Storage, none was saved.
+  }
 }

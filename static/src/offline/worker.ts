@@ -13,18 +13,17 @@
  */
 
 import { deleteLab } from "../download/store.ts";
-import { clearFailure, describeFailure, saveFailure } from "./failure.ts";
+import { clearFailure, describeFailure, type Repair, saveFailure } from "./failure.ts";
 import { fetchAll, fetchSolutions, WITHHELD } from "./files.ts";
 import { assets, at, manifest, type SiteFile, scope } from "./manifest.ts";
+import { CURRENT, deleteOlder, isComplete } from "./versions.ts";
 
-const PREFIX = "quorumlab-";
-const ours = PREFIX + manifest.version;
 const listed = new Map(manifest.files.map((file) => [file.url, file]));
 const RECHECK_TIMEOUT_MS = 3000;
 
 /** Stores this version, or else the reason why it could not, for pages to show. */
 async function install(): Promise<void> {
-  await clearFailure();
+  await clearFailure(scope.location.pathname);
   try {
     await take();
   } catch (error) {
@@ -39,23 +38,44 @@ async function install(): Promise<void> {
  */
 async function take(): Promise<void> {
   const responses = await fetchAll();
-  const cache = await caches.open(ours);
+  const cache = await caches.open(CURRENT);
   const writes = await Promise.allSettled([...responses].map(([url, response]) => cache.put(url, response)));
   const failed = writes.find((write) => write.status === "rejected");
   if (failed !== undefined) {
-    await caches.delete(ours);
+    await caches.delete(CURRENT);
     throw failed.reason;
   }
 }
 
 /** Older versions go, but for the last one while tabs are open that it may have opened. */
 async function tidy(): Promise<void> {
-  const others = (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== ours);
   const open = await scope.clients.matchAll({ type: "window", includeUncontrolled: true });
-  const gone = open.length > 0 ? others.slice(0, -1) : others;
-  await Promise.all(gone.map((name) => caches.delete(name)));
-  // The cache has the lab now, so the page's copy only takes up space.
+  await deleteOlder(open.length > 0);
+  await deleteLabCopy();
+}
+
+/** The cache has the lab now, so the page's copy only takes up space. */
+async function deleteLabCopy(): Promise<void> {
   await Promise.all(manifest.files.filter((file) => file.lab).map((file) => deleteLab(file.url)));
+}
+
+/** The repair in progress, which all tabs share. */
+let repairing: Promise<Repair> | undefined;
+
+/** Stores this version again if any of it is missing. A browser installs a worker only once, so pages ask for this. */
+async function repair(): Promise<Repair> {
+  try {
+    if (await isComplete()) {
+      return "intact";
+    }
+    await take();
+    await deleteLabCopy(); // Not tidy(), which could delete the cache of a version that is waiting.
+    return "repaired";
+  } catch (error) {
+    return describeFailure(error);
+  } finally {
+    repairing = undefined;
+  }
 }
 
 /** answer serves what belongs to this version; undefined leaves a request to the network. */
@@ -87,14 +107,13 @@ function answer(request: Request): Promise<Response> | undefined {
 
 /** A browser may throw a cache away; then the network serves as if there had been none. */
 async function fromCache(file: SiteFile, request: Request): Promise<Response> {
-  const cache = await caches.open(ours);
-  const cached = await cache.match(file.url);
+  const cached = await caches.match(file.url, { cacheName: CURRENT });
   if (!cached?.headers.has(WITHHELD)) {
     return cached ?? fetch(request);
   }
   try {
     const fresh = await fetchSolutions(file, AbortSignal.timeout(RECHECK_TIMEOUT_MS));
-    await cache.put(file.url, fresh.clone());
+    await (await caches.open(CURRENT)).put(file.url, fresh.clone());
     return fresh;
   } catch {
     return cached;
@@ -124,7 +143,11 @@ scope.addEventListener("fetch", (event) => {
   }
 });
 scope.addEventListener("message", (event) => {
-  if ((event.data as { type?: string } | null)?.type === "take-over") {
+  const type = (event.data as { type?: string } | null)?.type;
+  if (type === "take-over") {
     void scope.skipWaiting();
+  } else if (type === "repair") {
+    repairing ??= repair();
+    event.waitUntil(repairing.then((result) => event.ports[0]?.postMessage(result)));
   }
 });

@@ -7,7 +7,7 @@ import { bindCopyButtons } from "./copying.ts";
 import { metered, whenIdle } from "./course/ahead.ts";
 import { showProgress } from "./course/homepage.ts";
 import { bindLearner } from "./course/learner.ts";
-import { keepOffline } from "./course/offline.ts";
+import { isControlled, keepOffline } from "./course/offline.ts";
 import { bindSearch } from "./course/searchkey.ts";
 import { bindTransfer } from "./course/transfer.ts";
 import { readOutline } from "./review/stored.ts";
@@ -47,7 +47,7 @@ const downloaded = element("layout-config") && new Promise((done) => addEventLis
 
 /** What lessons will need: the lab first, which the cluster runs meanwhile, then all the rest. */
 async function prepare(): Promise<void> {
-  const kept = navigator.serviceWorker?.controller != null;
+  const kept = isControlled();
   await whenIdle();
   if (!kept && metered()) {
     return;

@@ -4,7 +4,7 @@ import type { LabSource } from "../core/protocol.ts";
 import { loadLab } from "../download/store.ts";
 import { type Chunk, type Download, downloadWasm } from "../download/wasm.ts";
 
-/** The service worker deletes other caches whose names start with "quorumlab-". */
+/** All sites of an origin share it, with one entry each. */
 const CACHE = "quorumlab.tools";
 const DOWNLOAD_TIMEOUT_MS = 120_000;
 
@@ -21,12 +21,20 @@ export async function toolsModule(source: LabSource, progress?: (done: number) =
   const bytes = await read(download, (loaded) => progress?.(loaded / source.bytes));
   const module = await WebAssembly.compile(bytes);
   try {
-    await caches.delete(CACHE); // it may have the module of an earlier release
-    await (await caches.open(CACHE)).put(source.url, new Response(bytes));
+    await store(source.url, bytes);
   } catch {
     // The page still works online, for example over plain HTTP, where there is no Cache Storage.
   }
   return module;
+}
+
+/** Replaces the module of this site's earlier release, which is in the same directory. */
+async function store(url: string, bytes: ArrayBuffer): Promise<void> {
+  const directoryOf = (file: string): string => new URL(".", new URL(file, location.href)).href;
+  const cache = await caches.open(CACHE);
+  const earlier = (await cache.keys()).filter((entry) => directoryOf(entry.url) === directoryOf(url));
+  await Promise.all(earlier.map((entry) => cache.delete(entry)));
+  await cache.put(url, new Response(bytes));
 }
 
 function read({ body }: Download, progress?: (loaded: number) => void): Promise<ArrayBuffer> {

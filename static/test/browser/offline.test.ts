@@ -2,6 +2,9 @@
 
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
+import { mkdtempDisposableSync, symlinkSync, readdirSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
 import { after, before, test } from "node:test";
 import { liveTest } from "./harness/live.ts";
 import { checkSnapshot } from "./panels.ts";
@@ -32,7 +35,7 @@ liveTest("after one small visit to a host that rewrites pages, everything works 
   const bytes = sent.filter(({ path }) => !/\/lab-\w+\.wasm/.test(path)).reduce((sum, file) => sum + file.bytes, 0);
   t.diagnostic(`a first visit makes ${sent.length} requests, for ${bytes} bytes besides the lab`);
   assert.ok(sent.length <= MAX_REQUESTS && bytes <= MAX_BYTES, JSON.stringify(sent));
-  assert.equal(await page.locator(".offline-notice").count(), 0);
+  assert.equal(await page.locator(".offline-notice.is-failure").count(), 0);
   assert.doesNotMatch(String(host.read("/sw.js")), /tools-\w+\.wasm/, "tools.wasm is downloaded only on demand");
   await page.goto(`${site}/layout/#site=a=1&seeds=1`);
   await page.locator('[data-status="finished"]').waitFor();
@@ -94,7 +97,7 @@ function publish(version: string, title: string): string {
 const notice = (text: string | RegExp) => visit.page.locator(".offline-notice").getByText(text).waitFor();
 const retry = () => visit.page.getByRole("button", { name: "Try again" }).press("Enter");
 const heading = () => visit.page.locator("h1").textContent();
-const caches = () => visit.page.evaluate(() => window.caches.keys()).then((names) => names.filter((name) => name.includes("-")));
+const caches = () => visit.page.evaluate(() => window.caches.keys()).then((names) => names.filter((name) => !name.includes(".")));
 /** update asks for a new version and gives its state when it is decided. */
 const update = () =>
   visit.page.evaluate(async () => {
@@ -155,7 +158,7 @@ test("a version is taken whole or not at all, and only when the learner says so"
 
   // A version has no cache until all of its files have arrived.
   const stalled = await stallUpdate("stalled");
-  assert.deepEqual(await caches(), ["quorumlab-one"]);
+  assert.deepEqual(await caches(), ["quorumlab / one"]);
   host.interruptDownloads();
   assert.equal(await stalled.ended, "redundant");
   await notice("still using the previous one. The download was interrupted.");
@@ -164,7 +167,7 @@ test("a version is taken whole or not at all, and only when the learner says so"
   publish("two", "Second");
   host.changed.set("/index.html", Buffer.from("torn"));
   assert.equal(await update(), "redundant");
-  assert.deepEqual(await caches(), ["quorumlab-one"]);
+  assert.deepEqual(await caches(), ["quorumlab / one"]);
   await page.goto(host.url);
   assert.equal(await heading(), "First");
   await page.goto(`${host.url}/licenses/`);
@@ -178,7 +181,7 @@ test("a version is taken whole or not at all, and only when the learner says so"
   publish("three", "Third");
   host.asked.length = 0;
   await retry();
-  assert.deepEqual(await caches(), ["quorumlab-one"]);
+  assert.deepEqual(await caches(), ["quorumlab / one"]);
   host.interruptDownloads();
   await overtaken.ended;
   await page.getByText("A new version of the course is ready.").waitFor();
@@ -191,4 +194,71 @@ test("a version is taken whole or not at all, and only when the learner says so"
   await visit.until("the new version", async () => (await heading().catch(() => "")) === "Third");
   assert.equal(await page.locator(".update").count(), 0);
   visit.complaints = visit.complaints.filter((text) => !/404|net::ERR|was not stored|Failed to fetch/.test(text));
+});
+
+test("courses under different paths keep their own copies, and a lost copy is stored again", async (t) => {
+  // One course is at the root, and another under /b/.
+  const folder = mkdtempDisposableSync(join(tmpdir(), "quorumlab-"));
+  t.after(() => folder.remove());
+  for (const name of readdirSync("dist/site")) {
+    symlinkSync(resolve("dist/site", name), join(folder.path, name));
+  }
+  symlinkSync(resolve("dist/site"), join(folder.path, "b"));
+  const shared = new Host(folder.path);
+  t.after(() => shared.stop());
+  await shared.start();
+  const script = String(shared.read("/sw.js"));
+  const deploy = (root: string, version: string) =>
+    shared.changed.set(`${root}sw.js`, Buffer.from(script.replace(/"version":"\w+"/, `"version":"${version}"`)));
+  deploy("/", "one");
+  deploy("/b/", "two");
+
+  // The caches of earlier releases have no path in their names. Their contents tell whose they are.
+  const page = await visit.open({ serviceWorkers: "allow" }, shared.url);
+  await page.goto(`${shared.url}/favicon.svg`);
+  const unscoped = { other: ["/c/"], shared: ["/", "/c/"], older: ["/"], old: ["/"] };
+  await page.evaluate(async (unscoped) => {
+    for (const [version, roots] of Object.entries(unscoped)) {
+      const cache = await window.caches.open(`quorumlab-${version}`);
+      await Promise.all(roots.map((root) => cache.put(`${root}404.html`, new Response(""))));
+    }
+    await (await window.caches.open("quorumlab.failure")).put("/c/sw.js", new Response("{}"));
+  }, unscoped);
+  for (const root of ["/", "/b/"]) {
+    await page.goto(`${shared.url}${root}licenses/`);
+    await visit.until("its own worker", () =>
+      page.evaluate(async (root) => {
+        const active = (await navigator.serviceWorker.getRegistration())?.active;
+        return active?.state === "activated" && new URL(active.scriptURL).pathname === `${root}sw.js`;
+      }, root),
+    );
+  }
+  const expected = ["quorumlab-other", "quorumlab-shared", "quorumlab-old", "quorumlab / one", "quorumlab /b/ two"];
+  assert.deepEqual(await caches(), expected);
+  assert.ok(await page.evaluate(async () => (await window.caches.match("/c/sw.js")) !== undefined));
+  const available = page.locator(".foot").getByText("The course is available offline.");
+  await available.waitFor();
+  assert.equal(await page.getByRole("button", { name: "Reload" }).count(), 0, "a first version is no update");
+
+  await page.evaluate(() => window.caches.delete("quorumlab /b/ two"));
+  shared.changed.set("/b/index.html", null);
+  await page.reload();
+  await notice("couldn’t be saved for offline use. It still works online. The server returned error 404 for /b/.");
+  assert.equal(await available.count(), 0);
+  shared.changed.delete("/b/index.html");
+  await retry();
+  await notice("The course now works offline.");
+
+  await page.evaluate(async () => (await window.caches.open("quorumlab / one")).delete("/reference/"));
+  await page.goto(`${shared.url}/licenses/`);
+  await notice("The course now works offline.");
+  assert.deepEqual(await inBothThemes(page, ".offline-notice, .foot"), []);
+  await page.locator(".offline-notice").waitFor({ state: "detached" });
+
+  shared.stop();
+  for (const root of ["/", "/b/"]) {
+    await page.goto(`${shared.url}${root}reference/`);
+    await available.waitFor();
+  }
+  visit.complaints = visit.complaints.filter((text) => !/404|net::ERR/.test(text));
 });

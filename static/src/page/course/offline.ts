@@ -5,13 +5,12 @@
  * says when.
  */
 
-import { type Failure, loadFailure } from "../../offline/failure.ts";
-import { at, packaged } from "../site.ts";
+import { type Failure, loadFailure, type Repair } from "../../offline/failure.ts";
+import { packaged } from "../site.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
-import { removeNotice, showFailure, showStored } from "./offlinefailure.ts";
+import { removeNotice, showAvailable, showFailure, showStored, WORKER } from "./offlinenotice.ts";
 
-const ADDRESS = at("/sw.js");
 const LOOK_EVERY_MS = 60 * 60 * 1000;
 
 /** keepOffline begins once the page has nothing more urgent to fetch; loses says that a reload ends a running world. */
@@ -24,10 +23,11 @@ export async function keepOffline(loses: boolean): Promise<void> {
     return;
   }
   // An update that the browser started by itself may have failed before the page was listening.
-  const failure = registration.installing === null ? await loadFailure(ADDRESS) : undefined;
+  const failure = registration.installing === null ? await loadFailure(WORKER) : undefined;
   if (failure !== undefined) {
     fail(failure, registration, loses);
   }
+  void repair(registration, false);
   setInterval(() => {
     if (!document.hidden && navigator.onLine) {
       registration.update().catch(() => undefined);
@@ -35,11 +35,44 @@ export async function keepOffline(loses: boolean): Promise<void> {
   }, LOOK_EVERY_MS);
 }
 
+/** Until this site has its own service worker, that of a course under a parent path controls its pages. */
+export function isControlled(): boolean {
+  return navigator.serviceWorker?.controller?.scriptURL === new URL(WORKER, location.href).href;
+}
+
+/** Has the installed service worker check its cache and refill it, and shows the result. */
+async function repair(registration: ServiceWorkerRegistration, isRetry: boolean): Promise<void> {
+  const { active } = registration;
+  if (active === null) {
+    return;
+  }
+  const result = await new Promise<Repair>((resolve) => {
+    const { port1, port2 } = new MessageChannel();
+    port1.onmessage = ({ data }) => resolve(data as Repair);
+    active.postMessage({ type: "repair" }, [port2]);
+  });
+  if (result === "intact" && !isRetry) {
+    showAvailable();
+    return;
+  }
+  if (typeof result === "string") {
+    showStored();
+    return;
+  }
+  // The host may have only a newer version by now. `watch` then offers that one.
+  await registration.update().catch(() => undefined);
+  if (registration.installing === null && registration.waiting === null) {
+    showFailure(result, false, () => void repair(registration, true));
+  } else if (isRetry) {
+    removeNotice();
+  }
+}
+
 /** Returns undefined if there is no service worker to follow. The site then still works online. */
 async function register(loses: boolean): Promise<ServiceWorkerRegistration | undefined> {
   let registration: ServiceWorkerRegistration | undefined;
   try {
-    registration = await navigator.serviceWorker.register(ADDRESS);
+    registration = await navigator.serviceWorker.register(WORKER);
   } catch (error) {
     const failure = error instanceof TypeError ? await downloadFailure() : undefined;
     if (failure === undefined) {
@@ -60,8 +93,8 @@ async function register(loses: boolean): Promise<ServiceWorkerRegistration | und
  */
 async function downloadFailure(): Promise<Failure | undefined> {
   try {
-    const { ok, status } = await fetch(ADDRESS, { method: "HEAD" });
-    return ok ? undefined : { reason: "status", url: ADDRESS, status };
+    const { ok, status } = await fetch(WORKER, { method: "HEAD" });
+    return ok ? undefined : { reason: "status", url: WORKER, status };
   } catch {
     return { reason: "network" };
   }
@@ -70,7 +103,7 @@ async function downloadFailure(): Promise<Failure | undefined> {
 /** The first version that a browser takes is no update. */
 function watch(registration: ServiceWorkerRegistration, loses: boolean): void {
   const tell = (waiting: ServiceWorker | null): void => {
-    if (waiting !== null && navigator.serviceWorker.controller !== null) {
+    if (waiting !== null && isControlled()) {
       offer(waiting, loses);
     }
   };
@@ -79,8 +112,8 @@ function watch(registration: ServiceWorkerRegistration, loses: boolean): void {
     const coming = registration.installing;
     const settle = async (): Promise<void> => {
       if (coming?.state === "redundant") {
-        fail(await loadFailure(ADDRESS), registration, loses);
-      } else if (navigator.serviceWorker.controller === null) {
+        fail(await loadFailure(WORKER), registration, loses);
+      } else if (!isControlled()) {
         showStored();
       } else {
         removeNotice();
@@ -102,7 +135,7 @@ function fail(failure: Failure | undefined, registration: ServiceWorkerRegistrat
   showFailure(failure, true, async () => {
     try {
       // update() would join a running attempt, which may predate the repair. register() waits for that one to end.
-      await navigator.serviceWorker.register(ADDRESS);
+      await navigator.serviceWorker.register(WORKER);
       await registration.update();
       if (registration.installing === null) {
         removeNotice(); // The server has the stored version again.

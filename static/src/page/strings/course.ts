@@ -150,5 +150,6 @@ export const course = {
   offlineStopped: "Your browser stopped the download.",
   offlineSaving: "Saving the course…",
   offlineSaved: "The course now works offline.",
+  offlineAvailable: "The course is available offline.",
   offlineDismiss: "Dismiss",
 } as const;

@@ -1,16 +1,19 @@
-/** Tells the learner that the site could not be stored for offline use, and why. */
+/** Tells the learner that the site is stored for offline use, or why it could not be. */
 
 import { clearFailure, type Failure } from "../../offline/failure.ts";
+import { at } from "../site.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
+
+export const WORKER = at("/sw.js");
+const STORED_NOTICE_MS = 6000;
 
 /** Each page tries to store the site again. Once the notice is dismissed, it stays away until the tab is closed. */
 const DISMISSED = "quorumlab.offline-dismissed";
 
 /** `retry` must end by calling this function again, `showStored` or `removeNotice`. */
 export function showFailure(failure: Failure | undefined, isUpdate: boolean, retry: () => void): void {
-  // A lab in someone else's page is of no use offline.
-  if (window.self !== window.top || isDismissed()) {
+  if (isFramed() || isDismissed()) {
     return;
   }
   const text = `${isUpdate ? strings.updateFailed : strings.offlineFailed} ${reasonOf(failure)}`;
@@ -21,25 +24,39 @@ export function showFailure(failure: Failure | undefined, isUpdate: boolean, ret
     if (again.getAttribute("aria-disabled") === null) {
       again.setAttribute("aria-disabled", "true");
       words.textContent = strings.offlineSaving;
-      void clearFailure().then(retry);
+      void clearFailure(WORKER).then(retry);
     }
   });
   const dismiss = element("button", "button is-small is-quiet", strings.offlineDismiss);
   dismiss.addEventListener("click", () => {
     removeNotice();
     rememberDismissal();
-    void clearFailure();
+    void clearFailure(WORKER);
   });
   showNotice(words, again, dismiss).classList.add("is-failure");
 }
 
-/** Replaces the notice of a failure, if there is one. A first attempt that succeeds needs no notice. */
+/** Announces that the site has just been stored. The notice covers part of the page, so it goes unless it is in use. */
 export function showStored(): void {
-  if (currentNotice() !== null) {
-    const close = element("button", "button is-small is-quiet", strings.close);
-    close.addEventListener("click", removeNotice);
-    showNotice(element("p", "", strings.offlineSaved), close);
+  showAvailable();
+  if (isFramed()) {
+    return;
   }
+  const close = element("button", "button is-small is-quiet", strings.close);
+  close.addEventListener("click", removeNotice);
+  const notice = showNotice(element("p", "", strings.offlineSaved), close);
+  setTimeout(() => notice.contains(document.activeElement) || notice.remove(), STORED_NOTICE_MS);
+}
+
+/** Says so in the footer, where a learner can check it before leaving the network. */
+export function showAvailable(): void {
+  document.querySelector(".offline-state")?.remove();
+  document.querySelector(".foot > p")?.append(element("span", "offline-state", ` ${strings.offlineAvailable}`));
+}
+
+/** A lab in someone else's page is of no use offline. */
+function isFramed(): boolean {
+  return window.self !== window.top;
 }
 
 export function removeNotice(): void {
