@@ -82,7 +82,8 @@ func newClient(root *url.URL, limits Limits, abort context.CancelCauseFunc) *cli
 // secureContext reports whether browsers allow service workers and brotli on the site.
 func (c *client) secureContext() bool {
 	host := c.root.Hostname()
-	return c.root.Scheme == "https" || host == "localhost" || net.ParseIP(host).IsLoopback()
+	isLocalhost := strings.HasSuffix("."+host, ".localhost")
+	return c.root.Scheme == "https" || isLocalhost || net.ParseIP(host).IsLoopback()
 }
 
 // fetch requests a path from the site's root. Whatever the path is, the request goes to the site's origin.

@@ -49,7 +49,7 @@ func (c *checker) checkHeaders(file string, r *response) {
 		c.checkSecurity(file, r)
 	}
 	// A Worker follows the policy of its own script, and not that of its page.
-	if isPage(file) || strings.Contains(file, ".worker-") {
+	if isPage(file) || isWorker(file) || file == offline.WorkerPath {
 		c.checkPolicy(file, r)
 	}
 }
