@@ -247,6 +247,21 @@ test("the quiz spreads its questions over the course, and suggests where the fir
   assert.equal(suggestion("+----+--", outline, "ops"), "ops e beginner");
 });
 
+test("the quiz names a module, and skips no lesson that the answers do not cover", () => {
+  const modules = [0, 5, 8].map((first, i) => ({ id: `m${i + 1}`, title: "", first }));
+  const goal = { ...track("all", "a a1 b c d e f g h i j k l"), modules };
+  const course = { ...outline, tracks: [goal] };
+  const asked = outline.lessons.filter(({ id }) => "bdgijl".includes(id)).map((lesson) => ({ id: "", lesson }));
+  const starts = { "-+++++": "m1 a", "+-++++": "m1 c", "++-+++": "m2 e", "+++-++": "m3 h", "+++++-": "m3 k" };
+  for (const [answers, expected] of Object.entries({ ...starts, "------": "m1 a", "++++++": "m2 e" })) {
+    const right = [...answers].map((answer) => answer === "+");
+    for (const chosen of [goal, undefined]) {
+      const { module, lesson } = suggest(course, asked, { right, chances: right.map(() => 1 / 4) }, chosen);
+      assert.equal(`${module?.id} ${lesson.id}`, expected, answers);
+    }
+  }
+});
+
 test("the quiz offers the long tracks as goals, and asks only about the goal, in its order", () => {
   const course = { ...outline, tracks: [track("short", "a a1 b"), track("long", "l k a2 c d e f")] };
   const goals = goalsOf(course);

@@ -8,10 +8,19 @@ import { Review } from "./review/review.tsx";
 import { readOutline } from "./review/stored.ts";
 import { onProgress, readProgress } from "./storage.ts";
 
+/** Each step replaces the last in place, so the second click of a double click would act on a step that is unread. */
+function ignoreRepeatedClick(event: MouseEvent): void {
+  if (event.detail > 1) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
+}
+
 const outline = readOutline();
-const place = document.querySelector("#review, #quiz");
+const place = document.querySelector<HTMLElement>("#review, #quiz");
 if (outline !== null && place !== null) {
   place.replaceChildren();
+  place.addEventListener("click", ignoreRepeatedClick, { capture: true });
   const hasQuiz = place.hasAttribute("data-quiz");
   render(place.id === "quiz" ? h(Quiz, { outline }) : h(Review, { outline, hasQuiz }), place);
 }

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import type { Outline } from "../../src/page/course/outline.ts";
 import { nothing, type Progress } from "../../src/page/progress.ts";
 import { isAccessible, LAPTOP, screenshots } from "./inspect.ts";
-import { site, Visit } from "./visit.ts";
+import { drawn, site, Visit } from "./visit.ts";
 
 const visit = new Visit();
 const result = (passed: boolean) => ({ passed, attempts: 1, bestSeconds: 0, bestCommands: 0 });
@@ -84,6 +84,9 @@ test("home leads to a review that survives a reload, and then back to the tracks
   await screenshots(page, "review-puzzle");
   await button(page, "Next").click();
   await page.getByRole("link", { name: "Start the exercise" }).waitFor();
+  await button(page, "Skip").dispatchEvent("click", { detail: 2 }); // the rest of a double click on Next
+  await drawn(page);
+  assert.equal(await page.locator("#review-position").textContent(), "3 of 3");
   await screenshots(page, "review-exercise");
   await button(page, "Skip").click();
   await page.locator("h2:focus", { hasText: "Review finished" }).waitFor();
@@ -133,11 +136,18 @@ test("the quiz recovers from a failed download, suggests a start and records no 
   await screenshots(page, "quiz");
   await answer(page);
   await page.reload();
+  await button(page, "I don’t know").waitFor();
+  assert.equal(await button(page, "Back").count(), 0, "an answer is final");
+  await button(page, "I don’t know").click();
+  await button(page, "I don’t know").dispatchEvent("click", { detail: 2 });
+  await drawn(page);
+  assert.equal(await page.locator("#review-position").textContent(), "3 of 8");
+  await button(page, "Back").click();
   for (let n = 2; n <= 8; n++) {
     await page.getByText(`${n} of 8`, { exact: true }).waitFor();
     await button(page, "I don’t know").click();
   }
-  await page.getByRole("heading", { name: "Suggested track: Operating etcd in production" }).waitFor();
+  await page.getByRole("heading", { name: "Suggested module: Quorum and cluster health" }).waitFor();
   await check(page, "quiz-result");
   assert.equal(await stored(page), null);
   await page.getByRole("link", { name: /^Start: / }).click();

@@ -1,7 +1,7 @@
 /** The placement quiz: which questions it asks, and where it suggests starting. It records no progress. */
 
 import type { Outline, OutlineLesson } from "../course/outline.ts";
-import type { Track } from "../course/tracks.ts";
+import type { Module, Track } from "../course/tracks.ts";
 
 /** server/site/build/review.go builds no quiz if fewer than MIN_LESSONS lessons have questions. */
 const MIN_LESSONS = 6;
@@ -52,6 +52,8 @@ export function drawQuiz(outline: Outline, seed: number, goal?: Track): Asked[] 
 export interface Suggestion {
   /** Undefined for the full course. */
   readonly track: Track | undefined;
+  /** The module that has the lesson, if the track has modules. */
+  readonly module: Module | undefined;
   readonly lesson: OutlineLesson;
   readonly why: "beginner" | "gap" | "expert";
   /** The lessons whose questions were missed, in the order of the quiz. */
@@ -74,21 +76,39 @@ function luckOf({ right, chances }: Answers): number {
   return exactly.slice(right.filter(Boolean).length).reduce((sum, p) => sum + p, 0);
 }
 
+function moduleOf(track: Track | undefined, { id }: OutlineLesson): Module | undefined {
+  const index = track?.steps.findIndex(({ lesson }) => lesson === id) ?? -1;
+  return track?.modules?.findLast(({ first }) => first <= index);
+}
+
 export function suggest(outline: Outline, asked: readonly Asked[], answers: Answers, goal?: Track): Suggestion {
   const { lessons, tracks } = outline;
   const missed = asked.filter((_, i) => !answers.right[i]).map(({ lesson }) => lesson);
   const best = (among: readonly Track[], score: (track: Track) => number): Track | undefined =>
     goal ?? [...among].sort((a, b) => score(b) - score(a))[0];
+  const startAt = (track: Track | undefined, lesson: OutlineLesson, why: Suggestion["why"]): Suggestion => ({
+    track,
+    module: moduleOf(track, lesson),
+    lesson,
+    why,
+    missed,
+  });
 
   if (missed.length >= (asked.length * 3) / 4 || luckOf(answers) > MOST_LUCK) {
     const track = goal ?? tracks[0]; // a course lists its introductory track first
-    return { track, lesson: lessonsOf(outline, track)[0] as OutlineLesson, why: "beginner", missed };
+    return startAt(track, lessonsOf(outline, track)[0] as OutlineLesson, "beginner");
   }
   const [gap] = missed;
   if (gap !== undefined) {
     const covered = (track: Track): number => missed.filter((lesson) => teaches(track, lesson)).length;
     const candidates = tracks.filter((track) => teaches(track, gap));
-    return { track: best(candidates, covered), lesson: gap, why: "gap", missed };
+    const track = best(candidates, covered);
+    // The quiz asks about one lesson in several. Nothing shows that the learner knows those between their last right
+    // answer and the miss, and the missed lesson builds on them.
+    const lastRight = asked[answers.right.indexOf(false) - 1]?.lesson;
+    const order = lessonsOf(outline, goal);
+    const known = lastRight === undefined ? [] : order.slice(0, order.indexOf(lastRight) + 1);
+    return startAt(track, lessonsOf(outline, track).find((lesson) => !known.includes(lesson)) ?? gap, "gap");
   }
   const depth = (track: Track): number => {
     const taught = lessonsOf(outline, track);
@@ -96,5 +116,8 @@ export function suggest(outline: Outline, asked: readonly Asked[], answers: Answ
   };
   const track = best(tracks, depth);
   const taught = lessonsOf(outline, track);
-  return { track, lesson: taught[Math.floor(taught.length / 2)] as OutlineLesson, why: "expert", missed };
+  const middle = taught[Math.floor(taught.length / 2)] as OutlineLesson;
+  const module = moduleOf(track, middle);
+  const first = module && taught.find((lesson) => moduleOf(track, lesson) === module);
+  return startAt(track, first ?? middle, "expert");
 }

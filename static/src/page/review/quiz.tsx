@@ -1,5 +1,6 @@
 /** The page of the placement quiz. Its answers stay out of the progress, so a miss schedules no review. */
 
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import type { Outline } from "../course/outline.ts";
 import type { Track } from "../course/tracks.ts";
@@ -38,6 +39,17 @@ export function Quiz({ outline }: { outline: Outline }) {
     setState(newQuiz());
     moveTo(0);
   };
+  // An answer is final, because its explanation has been shown. Only a skip can be taken back.
+  const canGoBack = right.length === index && right[index - 1] === false && chances[index - 1] === 0;
+  const goBack = (): void => {
+    update({ right: right.slice(0, -1), chances: chances.slice(0, -1) });
+    moveTo(index - 1);
+  };
+  const back = canGoBack && (
+    <button type="button" class="button is-quiet" onClick={goBack}>
+      {text.back}
+    </button>
+  );
   if (state.goal === null && goals.length > 0) {
     const choose = (id: string): void => {
       update({ goal: id });
@@ -47,7 +59,7 @@ export function Quiz({ outline }: { outline: Outline }) {
   }
   const current = asked[index];
   if (current === undefined) {
-    return <Result suggestion={suggest(outline, asked, state, goal)} of={asked.length} focus={focus} again={again} />;
+    return <Result suggestion={suggest(outline, asked, state, goal)} of={asked.length} {...{ focus, again, back }} />;
   }
 
   const answered = right.length > index;
@@ -75,6 +87,7 @@ export function Quiz({ outline }: { outline: Outline }) {
               <button type="button" class={answered ? "button is-main" : "button"} onClick={move}>
                 {!answered ? text.dontKnow : index + 1 < asked.length ? text.next : text.seeSuggestion}
               </button>
+              {back}
               <button type="button" class="button is-quiet" onClick={again}>
                 {text.startOver}
               </button>
@@ -116,16 +129,18 @@ interface ResultProps {
   readonly suggestion: Suggestion;
   readonly of: number;
   readonly focus: boolean;
+  readonly back: ComponentChildren;
   again(): void;
 }
 
-function Result({ suggestion: { track, lesson, why, missed }, of, focus, again }: ResultProps) {
+function Result({ suggestion: { track, module, lesson, why, missed }, of, focus, back, again }: ResultProps) {
   const id = track?.id ?? "";
   const accept = (): void => writeStart({ track: id, lesson: lesson.id });
   return (
     <>
       <section class="review-card">
-        <Heading focus={focus}>{text.suggestion(track?.title)}</Heading>
+        {module && <p class="eyebrow">{track?.title}</p>}
+        <Heading focus={focus}>{module ? text.suggestedModule(module.title) : text.suggestion(track?.title)}</Heading>
         <p>
           {text.quizScore(of - missed.length, of)} {text.why[why](lesson.title)}
         </p>
@@ -137,6 +152,7 @@ function Result({ suggestion: { track, lesson, why, missed }, of, focus, again }
           <a class="button" href={at("/#tracks")}>
             {text.allTracks}
           </a>
+          {back}
           <button type="button" class="button is-quiet" onClick={again}>
             {text.again}
           </button>
