@@ -776,7 +776,7 @@ components:
               state: { enum: [none, saved, verifying, review, verified] }
               points: { type: number, description: As in the gradebook. }
               most: { type: integer }
-              done: { type: boolean, description: "The exercise is passed, or the lesson was read." }
+              done: { type: boolean, description: "The exercise is passed, or the lesson is done." }
               minutes: { type: integer }
               report: { type: string, description: "The address of an exam task's report, once the learner may see it." }
               setAside: { type: boolean, description: "While results are withheld: a run of this sealed task waits for staff." }

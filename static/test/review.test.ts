@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import test from "node:test";
+import { withActivity, withDoneLessons } from "../src/page/activity.ts";
 import { nextStep, onward, type Situation } from "../src/page/course/next.ts";
 import type { Outline } from "../src/page/course/outline.ts";
 import { standingOf } from "../src/page/course/standing.ts";
@@ -381,6 +382,35 @@ test("the counts of the course, its parts and its tracks agree", () => {
     [..."abgh"].map((id) => standing.states.get(id)),
     ["read", "opened", "done", "opened"],
   );
+});
+
+test("a lesson is read at its end, and done once something in it was also run or answered", () => {
+  const end = (progress: Progress) => withActivity(progress, "g", "end");
+  const command = (progress: Progress) => withActivity(progress, "g", "command");
+  const opened: Progress = { ...nothing, lessons: { g: "opened" } };
+  const cases: [string, Progress, string][] = [
+    ["only scrolled", end(opened), "read"],
+    ["only a command", command(opened), "opened"],
+    ["a command, then the end", end(command(opened)), "done"],
+    ["the end, then a wrong answer", missing(["g.q"], day(0), end(opened)), "done"],
+    ["an open prediction", withPrediction(end(opened), "g.1", { answer: "m1", outcome: null }), "done"],
+    ["work in other lessons", missing(["gg.q"], day(0), withActivity(end(opened), "h", "command")), "read"],
+    ["a half in each of two browsers", merge(end(opened), command(opened)), "done"],
+    ["done in an earlier release", { ...nothing, lessons: read("g") }, "done"],
+    ["damaged activity", { ...opened, activity: { g: null, h: [] } }, "opened"],
+  ];
+  const ops = outline.tracks[2] ?? assert.fail();
+  for (const [name, changed, state] of cases) {
+    const progress = withDoneLessons(changed);
+    const { states, lessons, course } = standingOf(outline, progress);
+    const step = summarize(outline, ops, progress).steps[1];
+    const isDone = state === "done";
+    assert.deepEqual(
+      [states.get("g"), lessons.done, course.done, step?.done],
+      [state, Number(state !== "opened"), Number(isDone), isDone],
+      name,
+    );
+  }
 });
 
 test("a track's finish counts its questions, and offers an open step, the exam or the next track", () => {

@@ -209,7 +209,7 @@ func (st *Standing) Summary(most int, started bool) string {
 	case st.Reason != "":
 		return points + ", set by staff: " + st.Reason
 	case st.Read:
-		return "Read"
+		return "Done"
 	case st.SetAside:
 		return "Submitted. Some commands count only if staff accept them. Results are not released yet"
 	case st.Withheld && st.Tries == 0 && !started:

@@ -1,21 +1,19 @@
 /** A page with a lab: makes the text work at once, and then fetches the lab (main.ts). */
 
 import { bindThemeButton } from "./appearance.ts";
-import { bindReading } from "./blocks.ts";
 import { bindWorkshop } from "./class/bind.ts";
-import { member } from "./class/member.ts";
 import { readConfig } from "./config.ts";
 import { bindCopyButtons } from "./copying.ts";
 import { element } from "./course/dialog.ts";
 import { forwardAnchor, forwardLinked } from "./course/forward.ts";
 import { bindTerms } from "./course/glossary.ts";
 import { learner } from "./course/learner.ts";
+import { bindLessonProgress } from "./course/lessonprogress.ts";
 import { loadEarly } from "./early.ts";
 import { bindSearch } from "./course/searchkey.ts";
 import { followTrack } from "./course/trackpage.ts";
 import { bindDividers } from "./dividers.ts";
 import { bindKeyboard } from "./keyboard.ts";
-import { keepLesson, onProgress } from "./storage.ts";
 import { bindShortcuts } from "./shortcuts.ts";
 import { at } from "./site.ts";
 import { strings } from "./strings.ts";
@@ -62,9 +60,7 @@ function bindPage(): void {
   }
   const lesson = config?.lesson;
   if (lesson !== undefined) {
-    onProgress(() => undefined); // listening also restores what another tab overwrites at the same moment
-    noteProgress(lesson, "opened");
-    bindReading(document.getElementById("lesson-end"), () => noteProgress(lesson, "read"));
+    bindLessonProgress(lesson, !alone);
   }
 
   bindCopyButtons(alone ? "[data-copy], [data-run]" : "[data-copy]");
@@ -94,13 +90,6 @@ function watchQuestions(lesson: string | undefined, root: HTMLElement | null): (
   const observer = new IntersectionObserver((seen) => seen.some((one) => one.isIntersecting) && load(), near);
   unbound.forEach((callout) => observer.observe(callout));
   return load;
-}
-
-function noteProgress(lesson: string, progress: "opened" | "read"): void {
-  keepLesson(lesson, progress);
-  if (member() !== "") {
-    void import("./class/drafts.ts").then(({ saveLessonProgress }) => saveLessonProgress(lesson, progress));
-  }
 }
 
 /** loadTerminal asks for the terminal's script where it is wanted at once; main.ts does too, one way to the server later. */

@@ -11,6 +11,7 @@ export interface ExerciseProgress {
   readonly bestCommands: number;
 }
 
+/** "read" means done, which takes more than reaching the end (see activity.ts). Every release stores these words. */
 export type LessonProgress = "opened" | "read";
 
 /** How a prediction turned out; null while nobody has judged it. */
@@ -29,7 +30,7 @@ export interface Progress {
   /** Higher than VERSION where a later version of the site has written it. */
   readonly version: number;
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
-  /** Lessons opened, and those read to the end. */
+  /** Lessons opened, and those done. */
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** By lesson and number: leader-and-followers.1 */
   readonly predictions: Readonly<Record<string, Prediction>>;
@@ -44,6 +45,8 @@ export interface Progress {
   readonly incidents?: unknown;
   /** What was done before the tracks last grew, which carried.ts validates. Earlier releases retain this too. */
   readonly carried?: unknown;
+  /** What was done on each lesson's page, which activity.ts validates. Earlier releases retain this too. */
+  readonly activity?: unknown;
 }
 
 /** What came of one sitting of the exam; seconds are of real time. */

@@ -4,12 +4,14 @@
  * full disks, policies); then all of this lasts as long as the page.
  */
 
+import { type Activity, withActivity, withDoneLessons } from "./activity.ts";
 import { withCarried } from "./carried.ts";
 import {
   type Attempt,
   type ExamProgress,
   type ExerciseProgress,
   isObject,
+  type LessonProgress,
   merge,
   nothing,
   type Prediction,
@@ -122,10 +124,21 @@ let written: { readonly progress: Progress; readonly at: number } | null = null;
 /** Two tabs that write within this time may not have seen each other's. */
 const RACE_MS = 1000;
 
+const writeListeners: (() => void)[] = [];
+
 /** writeProgress keeps progress; rows that only a later version understands stay as they are. */
-export function writeProgress(progress: Progress): void {
+export function writeProgress(changed: Progress): void {
+  const progress = withDoneLessons(changed); // a command, an answer or an import can each finish a lesson
   written = { progress, at: Date.now() };
   writeImportant(PROGRESS, JSON.stringify(fill(progress, parse(read(PROGRESS)))));
+  for (const listener of writeListeners) {
+    listener();
+  }
+}
+
+/** Tells when this tab has written the progress, which `onProgress` does not. */
+export function onWrite(listener: () => void): void {
+  writeListeners.push(listener);
 }
 
 /** Reports whether something was removed. A browser can refuse all access to its storage. */
@@ -187,12 +200,16 @@ export function keepAttempt(id: string, attempt: Attempt): ExerciseProgress {
   return progress.exercises[id] as ExerciseProgress;
 }
 
-/** keepLesson notes that a lesson was opened or read; read is never taken back. */
-export function keepLesson(id: string, how: "opened" | "read"): void {
+/** Notes that a lesson was opened or is done. Done is never taken back. */
+export function keepLesson(id: string, how: LessonProgress): void {
   const progress = readProgress();
-  if (progress.lessons[id] !== "read") {
+  if (how === "read" || progress.lessons[id] !== "read") {
     writeProgress({ ...progress, lessons: { ...progress.lessons, [id]: how } });
   }
+}
+
+export function keepActivity(lesson: string, what: Activity): void {
+  writeProgress(withActivity(readProgress(), lesson, what));
 }
 
 /** keepPrediction notes what a learner has predicted, and how it turned out. */

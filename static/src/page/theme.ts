@@ -38,7 +38,7 @@ try {
 }
 document.documentElement.classList.add("js");
 
-/** Hides the prerequisites that count as read (see course/standing.ts), and their list if none is left. */
+/** Hides the prerequisites that count as done (see course/standing.ts), and their list if none is left. */
 function hideFinishedPrerequisites(): void {
   var list = document.getElementById("assumes");
   if (list === null) {

@@ -40,9 +40,17 @@ test("two tabs show the same progress, and neither overwrites what the other wro
   await readLesson(reader);
   await map.locator('[data-lesson="leader-and-followers"].is-begun').waitFor({ state: "attached" });
 
-  // Another tab writes at the same time and has not seen what this one wrote.
+  // Scrolling is not enough for a lesson to be done.
   await reader.locator("#lesson-end").scrollIntoViewIfNeeded();
-  await visit.until("the lesson is read", async () => (await kept(reader))?.lessons["leader-and-followers"] === "read");
+  await map.locator("#lesson-leader-and-followers").getByText("read", { exact: true }).waitFor({ state: "attached" });
+  assert.equal((await kept(reader))?.lessons["leader-and-followers"], "opened");
+  const remaining = reader.getByText("To complete this lesson");
+  await remaining.waitFor();
+  await reader.locator(".run-button").first().click();
+  await remaining.waitFor({ state: "hidden" });
+  assert.equal((await kept(reader))?.lessons["leader-and-followers"], "read");
+
+  // Another tab writes at the same time and has not seen what this one wrote.
   await write(map, { version: 3, exercises: {}, lessons: { "odd-and-even": "read" }, predictions: {}, exams: {} });
   await visit.until("both are kept", async () => Object.keys((await kept(map))?.lessons ?? {}).length === 2);
   assert.deepEqual((await kept(map))?.lessons, { "leader-and-followers": "read", "odd-and-even": "read" });

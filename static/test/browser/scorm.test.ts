@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { after, before, test } from "node:test";
 import { unzipSync } from "fflate";
+import type { FrameLocator } from "playwright-core";
 import { CONTENT, FakeLms } from "./lms.ts";
 import { liveTest } from "./harness/live.ts";
 import { checkSnapshot } from "./panels.ts";
@@ -54,6 +55,12 @@ async function launch(learner: string) {
   };
 }
 
+async function completeLesson(course: FrameLocator): Promise<void> {
+  await course.locator(".run-button:visible").first().press("Enter");
+  await course.locator(".lesson-remaining").waitFor({ state: "hidden" });
+  await course.locator("#lesson-end").scrollIntoViewIfNeeded();
+}
+
 function result(learner: string): string {
   const { core } = lms.records.get(learner) ?? assert.fail(`${learner} has no record`);
   return `${core.lesson_status} ${core.score.raw} ${core.lesson_location}`;
@@ -64,7 +71,7 @@ liveTest("two learners share a browser, and one of them finishes on another devi
   const first = await launch("first");
   const { bar, course } = first;
   await course.getByRole("img", { name: "Three zones" }).evaluate((image: HTMLImageElement) => image.decode());
-  await course.locator("#lesson-end").scrollIntoViewIfNeeded();
+  await completeLesson(course);
   await bar.getByText("1 of 3 steps complete").waitFor();
   assert.equal(result("first"), "incomplete 33 our-network");
 
@@ -120,8 +127,8 @@ liveTest("two learners share a browser, and one of them finishes on another devi
   await resumed.course.locator(".brand").click();
   await resumed.course.locator("#track-onboarding").getByText("2 of 3").waitFor();
   assert.deepEqual(await resumed.deadLinks(), []);
-  await resumed.bar.getByRole("link", { name: "Read to the end" }).click();
-  await resumed.course.locator("#lesson-end").scrollIntoViewIfNeeded();
+  await resumed.bar.getByRole("link", { name: "Complete the lesson" }).click();
+  await completeLesson(resumed.course);
   await resumed.bar.getByText("Complete", { exact: true }).waitFor();
   assert.match(result("first"), /^passed 100 /);
 });
@@ -131,7 +138,7 @@ test("without an LMS, or outside the launch page, the course says that nothing i
   await page.goto(`${lms.url}${CONTENT}/launch.html`);
   await page.getByRole("alert").getByText("not connected to a learning platform").waitFor();
   await page.frameLocator("iframe").locator("#text:focus").waitFor();
-  await page.frameLocator("iframe").locator("#lesson-end").scrollIntoViewIfNeeded();
+  await completeLesson(page.frameLocator("iframe"));
   await page.getByText("1 of 3 steps complete").waitFor();
   await page.frame("course")?.evaluate(axe); // the main landmark and the heading are in the frame
   assert.deepEqual(await visit.inBothThemes(), []);

@@ -37,10 +37,12 @@ function Steps({ steps }: { steps: readonly StepSummary[] }) {
   );
 }
 
-function Step({ step, done, right, missed, skipped }: StepSummary) {
-  const { read, unread, passed, open } = text.states;
+function Step({ step, done, read, right, missed, skipped }: StepSummary) {
+  const { states } = text;
   const isLesson = step.exercise === undefined;
-  const [doneWord, openWord] = isLesson ? [read, unread] : [passed, open];
+  const [doneWord, openWord] = isLesson
+    ? [states.done, read ? states.read : states.unread]
+    : [states.passed, states.open];
   return (
     <li class={done ? "is-done" : "is-open"}>
       <a href={step.url}>{isLesson ? step.title : text.exercise(step.title)}</a>

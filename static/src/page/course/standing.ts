@@ -1,5 +1,6 @@
 /** How far a learner is in the course, derived from its outline and the stored progress. */
 
+import { hasActivity } from "../activity.ts";
 import { carriedOnly } from "../carried.ts";
 import { percent } from "../exam/sitting.ts";
 import type { Progress } from "../progress.ts";
@@ -7,7 +8,7 @@ import { type Item, outstanding } from "../review/items.ts";
 import type { Outline } from "./outline.ts";
 import { finishedEarlier, isDone } from "./tracks.ts";
 
-/** A lesson is done when it is read and all exercises on its page are passed. */
+/** A lesson stays "read" until it is done (see activity.ts) and all exercises on its page are passed. */
 export type LessonState = "" | "opened" | "read" | "done";
 
 export interface Count {
@@ -18,6 +19,7 @@ export interface Count {
 export interface Standing {
   /** In course order. */
   readonly states: ReadonlyMap<string, LessonState>;
+  /** The lessons that were read, whether or not they are done. */
   readonly lessons: Count;
   readonly exercises: Count;
   readonly questions: Count;
@@ -36,7 +38,7 @@ export interface Standing {
 
 export const countOf = (done: readonly boolean[]): Count => ({ done: done.filter(Boolean).length, of: done.length });
 
-/** Learners move on from a passed exercise without scrolling to the end of its lesson, so it counts as read. */
+/** Learners move on from a passed exercise without scrolling to the end of its lesson, so it counts as done. */
 function withCredit({ exercises }: Outline, progress: Progress): Progress {
   const passed = exercises.filter(({ id }) => progress.exercises[id]?.passed);
   const credited = Object.fromEntries(passed.map(({ lesson }) => [lesson, "read"] as const));
@@ -47,20 +49,21 @@ function withCredit({ exercises }: Outline, progress: Progress): Progress {
 export function standingOf(outline: Outline, stored: Progress): Standing {
   const passed = (id: string): boolean => stored.exercises[id]?.passed === true;
   const progress = withCredit(outline, stored);
-  const read = (id: string): boolean => progress.lessons[id] === "read";
+  const done = (id: string): boolean => progress.lessons[id] === "read";
+  const read = (id: string): boolean => done(id) || hasActivity(progress, id, "end");
 
   const states = new Map<string, LessonState>();
   const parts = new Map<number, boolean[]>();
   const counted = new Set<string>();
   for (const { id, part, exercises } of outline.lessons) {
     const opened = progress.lessons[id] === "opened" || exercises.some(passed);
-    states.set(id, read(id) ? (exercises.every(passed) ? "done" : "read") : opened ? "opened" : "");
+    states.set(id, read(id) ? (done(id) && exercises.every(passed) ? "done" : "read") : opened ? "opened" : "");
     // A shared exercise counts for its first lesson, as in the figures that the build states.
     const first = exercises.filter((exercise) => !counted.has(exercise));
     for (const exercise of first) {
       counted.add(exercise);
     }
-    parts.set(part, [...(parts.get(part) ?? []), read(id), ...first.map(passed)]);
+    parts.set(part, [...(parts.get(part) ?? []), done(id), ...first.map(passed)]);
   }
 
   const questions = outline.lessons.flatMap((lesson) => lesson.questions);

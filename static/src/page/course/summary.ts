@@ -1,5 +1,6 @@
 /** What a learner did and missed in one track, and the one step that follows. */
 
+import { hasActivity } from "../activity.ts";
 import { answerOf, type Progress } from "../progress.ts";
 import type { Outline } from "./outline.ts";
 import { type Standing, standingOf } from "./standing.ts";
@@ -8,6 +9,8 @@ import type { Track, TrackStep } from "./tracks.ts";
 export interface StepSummary {
   readonly step: TrackStep;
   readonly done: boolean;
+  /** The learner has reached the end of the step's lesson. */
+  readonly read: boolean;
   /** A lesson's questions and predictions, by their latest answer. An exercise has none. */
   readonly right: number;
   readonly missed: number;
@@ -32,6 +35,7 @@ export function summarize(outline: Outline, track: Track, progress: Progress): T
   const steps = track.steps.map((step, i) => ({
     step,
     done: standing.steps.get(track.id)?.[i] === true,
+    read: hasActivity(progress, step.lesson, "end"),
     ...countAnswers(outline, step, progress),
   }));
   return { steps, finishedEarlier: standing.finishedEarlier.has(track.id), next: following(outline, track, standing) };

@@ -1,7 +1,9 @@
 /** Joins the blocks and predictions of a lesson's page to its lab. */
 
+import { SESSION } from "../../core/attempt.ts";
 import type { LabConfig } from "../config.ts";
 import { bindPredictions } from "../course/predict.tsx";
+import { keepActivity } from "../storage.ts";
 import { when } from "../when.ts";
 import { bindNotice } from "./notice.tsx";
 import { bindPlace, showReached } from "./place.ts";
@@ -15,6 +17,7 @@ export function bindSteps(lesson: string, config: LabConfig, host: Host, returni
     bindNotice(steps, step);
   }
   bindPredictions(lesson, steps);
+  noteFirstCommand(lesson, host);
   // Without machines, restoring any step takes less time than loading the page.
   if (config.world.topology !== undefined && steps.all.length > 1) {
     prepareWhileReading(host.lab, () => (host.downloading ? null : steps.routeTo(steps.all.length - 1)));
@@ -25,4 +28,15 @@ export function bindSteps(lesson: string, config: LabConfig, host: Host, returni
   // The run of an earlier visit takes a moment to arrive, and a reader who has scrolled since must not be moved.
   void when(() => !arriving.value).then(() => showReached(steps, !placed && !location.hash && text.scrollTop === 0));
   return steps;
+}
+
+/** A replayed command does not count: it may be from someone else's link. */
+function noteFirstCommand(lesson: string, { lab }: Host): void {
+  let noted = false;
+  lab.onEvent((event) => {
+    if (!noted && event.type === "command" && event.session === SESSION && !lab.runs.retold) {
+      noted = true;
+      keepActivity(lesson, "command");
+    }
+  });
 }

@@ -8,7 +8,13 @@ export const text = inLocale({
   added: (open: number) => `It now has ${count(open, "optional new step")} that you have not done.`,
   unfinished: (open: number) => `You have reached the end, with ${count(open, "step")} still open`,
   exercise: (title: string) => `Exercise: ${title}`,
-  states: { read: "Done", unread: "Not read to the end", passed: "Passed", open: "Not passed" },
+  states: {
+    done: "Done",
+    read: "Read, with nothing run or answered",
+    unread: "Not read to the end",
+    passed: "Passed",
+    open: "Not passed",
+  },
   answers: (right: number, missed: number, skipped: number) =>
     `${count(right + missed + skipped, "question")}: ` +
     [right && `${right} right`, missed && `${missed} missed`, skipped && `${skipped} not answered`]

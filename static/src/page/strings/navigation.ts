@@ -10,6 +10,7 @@ export const navigation = {
   trackPrevious: "Previous in this track",
   trackNext: "Next in this track",
   nextKinds: { lesson: "Next lesson", exercise: "Next exercise", exam: "Next exam task", module: "Next module" },
+  lessonRemaining: "To complete this lesson, run one of its commands or answer one of its questions.",
   trackOptional: (n: number) => `More practice, outside your track (${n})`,
   catalogCount: (shown: number, of: number) =>
     shown === 0 ? "No exercises match. Change or clear the filters." : `Showing ${shown} of ${of}`,

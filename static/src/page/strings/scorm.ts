@@ -5,7 +5,7 @@ import { inLocale } from "./locale.ts";
 export const scorm = inLocale({
   progress: (done: number, of: number) => (done === of ? "Complete" : `${done} of ${of} steps complete`),
   next: (step: { readonly title: string; readonly exercise?: string }) =>
-    `${step.exercise === undefined ? "Read to the end" : "Pass the exercise"}: ${step.title}`,
+    `${step.exercise === undefined ? "Complete the lesson" : "Pass the exercise"}: ${step.title}`,
   unsaved:
     "Your learning platform has not saved your latest progress. Check your connection. If this message stays, " +
     "open the course again from the platform, in this browser.",
