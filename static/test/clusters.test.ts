@@ -57,7 +57,16 @@ test("the timeline names the leader of each separate cluster", () => {
 
 test("when one cluster remains, the headline counts its voters", () => {
   const { state } = after(...split, { type: "member", t: 0, member: "m2", state: "down" }, { type: "clusters", t: 0 });
-  assert.deepEqual([groupsOf(state), strings.summary(state).facts], [[NAMES], ["2 of 2 up, majority 2"]]);
+  assert.deepEqual(groupsOf(state), [NAMES]);
+  assert.deepEqual(strings.summary(state).facts, ["2 of 2 up, majority 2", "1 outside the cluster"]);
+});
+
+test("when separate clusters have all stopped, the headline counts every member", () => {
+  const stopped = NAMES.map((member): Event => ({ type: "member", t: 0, member, state: "down" }));
+  const facts = (...events: Event[]) => strings.summary(after(...events, ...stopped).state).facts;
+  assert.deepEqual(facts(...NAMES.map((name) => listed("restored", name))), ["0 of 3 up"]);
+  assert.deepEqual(facts(), ["0 of 3 up, majority 2"]);
+  assert.deepEqual(facts(listed("removed", "m1", "m2")), ["0 of 2 up, majority 2", "1 removed"]);
 });
 
 test("a member is removed only by its own cluster, and until it is listed again", () => {

@@ -22,3 +22,13 @@ export function groupsOf(state: State): string[][] {
 export function votersOf(state: State): readonly string[] {
   return (leaderOf(state) ?? [...state.members.values()].find(isRunning))?.voters ?? state.voters;
 }
+
+/**
+ * Returns the members that belong to another cluster than that of `voters`. Only running clusters are reported as
+ * separate, so this is how stopped ones show. A spare machine belongs to none.
+ */
+export function outsidersOf(state: State, voters: readonly string[]): string[] {
+  return [...state.members.values()]
+    .filter((member) => member.voters !== null && !member.learner && !voters.includes(member.name))
+    .map(({ name }) => name);
+}

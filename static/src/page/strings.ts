@@ -4,7 +4,7 @@
  * business, hence functions.
  */
 
-import { votersOf } from "../core/clusters.ts";
+import { outsidersOf, votersOf } from "../core/clusters.ts";
 import { isRepair } from "../core/faults.ts";
 import type { MemberView, Message, Notice, State, Verdict } from "../core/state.ts";
 import { leaderOf, quorumOf, roleOf, sidesOf } from "../core/state.ts";
@@ -348,10 +348,17 @@ function summary(state: State): { leader: string; facts: string[]; sides: string
   }
   const leader = leaderOf(state);
   const voters = votersOf(state);
-  const up = voters.filter((name) => state.members.get(name)?.state === "up").length;
+  const outsiders = outsidersOf(state, voters);
+  const up = (names: readonly string[]): number => names.filter((name) => state.members.get(name)?.state === "up").length;
   const removed = [...state.members.values()].filter((member) => member.removed).length;
   const sides = sidesOf(state);
-  const facts = [`${up} of ${voters.length} up, majority ${quorumOf(voters.length)}`];
+  let facts = [`${up(voters)} of ${voters.length} up, majority ${quorumOf(voters.length)}`];
+  if (outsiders.length > 0 && up(voters) === 0) {
+    // None of the stopped clusters is "the" cluster, so there is no majority to name.
+    facts = [`${up(outsiders)} of ${voters.length + outsiders.length} up`];
+  } else if (outsiders.length > 0) {
+    facts.push(`${outsiders.length} outside the cluster`);
+  }
   if (removed > 0) {
     facts.push(`${removed} removed`);
   }
