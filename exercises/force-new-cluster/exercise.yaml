@@ -19,7 +19,7 @@ steps:
     until: >
       saved("survivor.db") and saved("survivor.db").rev >= first.revision and
       (all([before(saved("survivor.db").at, m.changed_at) for m in machines]) or
-      unmet("a member was started, wiped or restored before you saved survivor.db. Start over, and save it first"))
+      unmet("survivor.db was saved after a member was changed. Put your earlier snapshot there, or start over"))
     points: 2
     hints:
       - m1 rejects writes, but you can still save a snapshot from it.
@@ -57,6 +57,9 @@ steps:
       - "`lab start m2 --initial-cluster=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380 --initial-cluster-state=existing`, then `lab wait 7s`."
 
 never:
+  - when: any([m.changed_at and not before(first_saved_at, m.changed_at) for m in machines])
+    say: A member was started, wiped or restored before you saved a snapshot. Start over, and save it first.
+    fatal: true
   - when: len(voters) == 1 and not snapshots
     say: You created a new cluster without a snapshot of the only remaining copy of the data. Start over.
     fatal: true

@@ -18,7 +18,7 @@ steps:
     until: >
       saved("last.db") and saved("last.db").rev >= first.revision and
       (all([before(saved("last.db").at, m.changed_at) for m in machines]) or
-      unmet("a member was started, wiped or restored before you saved last.db. Start over, and save it first")) and
+      unmet("last.db was saved after a member was changed. Put your earlier snapshot there, or start over")) and
       (before(saved("last.db").verified_at, m2.changed_at) or before(saved("last.db").restored_at, m2.changed_at) or
       unmet("last.db was not verified before the recovery"))
     points: 2
@@ -62,6 +62,14 @@ steps:
       - >-
         Write the key, save the snapshot, and then verify it. If you used a follower that had not yet applied the write,
         save the snapshot again.
+
+never:
+  - when: any([m.changed_at and not before(first_saved_at, m.changed_at) for m in machines])
+    say: A member was started, wiped or restored before you saved a snapshot. Start over, and save it first.
+    fatal: true
+  - when: first_saved_at and m2.changed_at and not before(first_verified_at, m2.changed_at)
+    say: m2 was started, wiped or restored before you verified the snapshot. Start over, and verify it first.
+    fatal: true
 
 par: {commands: 12, unavailable: 40s}
 

@@ -26,7 +26,7 @@ steps:
     until: >
       saved("before.db") and saved("before.db").rev >= first.revision and
       (all([before(saved("before.db").at, m.changed_at) for m in machines]) or
-      unmet("a member was started, wiped or restored before you saved before.db. Start over, and save it first"))
+      unmet("before.db was saved after a member was changed. Put your earlier snapshot there, or start over"))
     points: 2
     hints:
       - Another failure would stop all writes, so take a backup first. It takes only a second.
@@ -47,6 +47,9 @@ steps:
       The member loaded its data from disk and received the missing entries from the leader.
 
 never:
+  - when: any([m.changed_at and not before(first_saved_at, m.changed_at) for m in machines])
+    say: A member was started, wiped or restored before you saved a snapshot. Start over, and save it first.
+    fatal: true
   - when: version("/incident") > 2 or committed("/incident") != None and times_written("/incident") == 3
     say: "`/incident` was written too many times. Identify the member, delete the key, and write one name."
     costs: 1

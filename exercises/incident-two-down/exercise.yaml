@@ -17,7 +17,7 @@ steps:
     until: >
       saved("survivor.db") and saved("survivor.db").rev >= first.revision and
       (all([before(saved("survivor.db").at, m.changed_at) for m in machines]) or
-      unmet("a member was started, wiped or restored before you saved survivor.db. Start over, and save it first"))
+      unmet("survivor.db was saved after a member was changed. Put your earlier snapshot there, or start over"))
     points: 2
     hints:
       - A member without quorum rejects writes, but you can still save a snapshot from it.
@@ -52,6 +52,9 @@ steps:
       - "`lab start m3 --initial-cluster=m1=http://10.0.0.11:2380,m2=http://10.0.0.12:2380,m3=http://10.0.0.13:2380 --initial-cluster-state=existing`"
 
 never:
+  - when: any([m.changed_at and not before(first_saved_at, m.changed_at) for m in machines])
+    say: A member was started, wiped or restored before you saved a snapshot. Start over, and save it first.
+    fatal: true
   - when: len(voters) == 1
     say: The cluster was reduced to one member, which discards the intact data on m2. Start over.
     fatal: true

@@ -41,11 +41,14 @@ steps:
       succeeded("put", "served") and committed("served") != None and unavailable < 0.5 and leader and
       all([m.healthy for m in [m1, m2, m3]])
     hints:
-      - >-
-        Run `etcdctl put served yes`. Time without a leader adds up over the whole exercise. If it has reached half a
-        second, start over.
+      - Run `etcdctl put served yes`. Time without a leader adds up over the whole exercise.
     explain: >
       Without a leadership transfer, losing the leader stops writes for one to two seconds.
+
+never:
+  - when: unavailable >= 0.5
+    say: The cluster has had no leader for half a second in total. Start over, and do not kill the leader.
+    fatal: true
 
 par: {commands: 6, unavailable: 500ms}
 

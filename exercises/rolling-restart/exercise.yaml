@@ -56,6 +56,9 @@ never:
       any([m.up and m.starts > 0 and not m.leader for m in members])
     say: A follower was stopped before the other one had rejoined. Start over.
     fatal: true
+  - when: unavailable >= 0.5
+    say: The cluster has had no leader for half a second in total. Start over, and do not kill the leader.
+    fatal: true
 
 par: {commands: 9, unavailable: 500ms}
 

@@ -31,13 +31,13 @@ steps:
     until: >
       saved("backup.db") and
       (any([all([before(at, m.wiped_at) for m in machines]) for at in [saved("backup.db").verified_at, saved("backup.db").restored_at]]) or
-      unmet("a disk was wiped before you verified backup.db. Start over, and verify it first" if any([m.wiped_at for m in machines])
+      unmet("backup.db was not verified before the wipe. Move the snapshot that you verified there, or start over"
+      if any([m.wiped_at for m in machines])
       else "the members are stopped, but backup.db has not been verified. Wiping a disk now would end this attempt. Use `etcdutl snapshot status` first"
       if not any([m.up for m in members]) else "do not wipe a disk yet: backup.db has not been verified. Use `etcdutl snapshot status`, or restore it to a spare directory"))
     holds_until: lost
     hints:
       - "`etcdutl snapshot status backup.db -w table` shows the file's hash, revision and keys."
-      - If you have already wiped a disk, it is too late to verify the backup. Start over.
     explain: >
       `etcdutl` read the file and counted its keys. It works directly on files and does not need a running cluster.
 
@@ -57,7 +57,7 @@ steps:
       unmet("a member is running without the snapshot's data. Run `lab stop all` and `lab wipe all`, and restore before you start them"))
       and all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
       and (all([restored(m).size == 3 for m in [m1, m2, m3]]) or
-      unmet("a member was not restored as one of three members. Stop and wipe them, and restore each with its `--name`, its peer URL and the same `--initial-cluster`"))
+      unmet("a member was not restored as one of three members. Stop and wipe all, and restore each with its name, peer URL and the full `--initial-cluster`"))
       and (all([restored(a).peer_url != restored(b).peer_url for a, b in [(m1, m2), (m1, m3), (m2, m3)]]) or
       unmet("two members were restored with the same peer URL. Stop and wipe them, and restore each with its own"))
     points: 3
@@ -93,7 +93,10 @@ steps:
       Revisions continue from the snapshot's revision. Writes made after the snapshot are lost without any warning.
 
 never:
-  - when: not snapshots and all([m.wiped for m in machines])
+  - when: any([m.wiped_at and not before(first_verified_at, m.wiped_at) for m in machines])
+    say: A disk was wiped before you verified a snapshot. Start over, and save and verify one first.
+    fatal: true
+  - when: first_verified_at and not snapshots and all([m.wiped for m in machines])
     say: Every disk is wiped and there is no snapshot, so the data cannot be recovered. Start over.
     fatal: true
 

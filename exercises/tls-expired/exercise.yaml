@@ -41,7 +41,12 @@ steps:
     title: Do not stop or restart any member
     until: version("/pulse") >= 5 and all([m.up and m.starts == 0 for m in members])
     hints:
-      - If you restarted a member, start over and replace the files instead.
+      - Replace the files while the members are running.
+
+never:
+  - when: any([m.starts > 0 for m in [m1, m2, m3]])
+    say: A member was restarted, which the task does not allow. Start over, and replace the files instead.
+    fatal: true
 
 par: {commands: 5, unavailable: 1s}
 

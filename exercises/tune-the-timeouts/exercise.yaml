@@ -81,6 +81,10 @@ never:
   - when: fault("timeouts") > 0
     say: A real etcd cannot change its timeout while it runs. Start over, and use the flag.
     fatal: true
+  - when: >
+      unavailable >= 1 and not called("MemberRemove") and any([m.starts == 0 and m in members for m in [m1, m2, m3]])
+    say: The cluster had no leader for a second during the rollout. Start over, and stop each member gracefully.
+    fatal: true
 
 par: {commands: 10}
 

@@ -39,14 +39,6 @@ steps:
       str(committed("/payments/1")).strip() == "paid" and version("/payments/1") == 1 and
       all([m.healthy for m in members]) and len(voters) == 3
     hold: 2s
-    check: |
-      # Deleting a key resets its version, so look for an earlier payment in the recent history.
-      created=$(etcdctl get /payments/1 -w json | jq '.kvs[0].create_revision')
-      for rev in $(seq 1 $((created - 1)) | tail -n 20); do
-        if etcdctl get /payments/1 --rev=$rev 2> /dev/null | grep -q .; then
-          fail "/payments/1 already existed at revision $rev, so it was written twice. Start over."
-        fi
-      done
     points: 2
     hints:
       - >-
@@ -62,7 +54,7 @@ never:
       You sent a write to `/payments/1` without comparing that key. If any attempt arrives late, that can pay twice. Start over,
       and use the transaction for every attempt.
     fatal: true
-  - when: version("/payments/1") > 1
+  - when: times_written("/payments/1") > 1
     say: You paid twice.
     fatal: true
 

@@ -32,6 +32,7 @@ never:
   - when: any([wiped(m) > 0 or lost_database(m) for m in machines])
     say: A data directory was emptied or lost its database file, although the member's data was intact. Start over.
     costs: 1
+    fatal: true
   - when: len(voters) < 3
     say: A member was removed from the cluster, so it can no longer use its existing data.
     fatal: true

@@ -16,6 +16,9 @@ type files struct {
 	byPath   map[string]*snapshot
 	byHash   map[string]*snapshot // also of files that are gone
 	restores int64
+
+	// These outlive the files, so that a rule can tell that it is too late for any snapshot. 0 means not yet.
+	firstSavedMicros, firstVerifiedMicros int64
 }
 
 // snapshot is a file that `etcdctl snapshot save` wrote, or a copy of one.
@@ -41,13 +44,16 @@ func (m *Model) observeFile(e *event.Event) {
 	p := absolute(e.Path)
 	switch e.What {
 	case "saved":
+		m.files.firstSavedMicros = cmp.Or(m.files.firstSavedMicros, e.T, 1)
 		m.saveFile(p, e)
 	case "verified":
+		m.files.firstVerifiedMicros = cmp.Or(m.files.firstVerifiedMicros, e.T, 1)
 		m.verifyFile(p, e)
 	case "copied", "moved":
 		m.copyFile(p, e)
 	case "restored":
 		m.files.restores++
+		m.files.firstVerifiedMicros = cmp.Or(m.files.firstVerifiedMicros, e.T, 1)
 		if s := m.saved(e.From); s != nil {
 			s.restoredMicros = cmp.Or(s.restoredMicros, e.T, 1)
 		}

@@ -10,7 +10,7 @@ import (
 // historyWords are the names and functions that say what has happened, and nothing about the present.
 var historyWords = strings.Fields(`succeeded failed unserved asked called refused exits fault wiped stale watched watches_on
 	compacted_watches retried rebooted lost_database times_written elections faults ran reads writes watches stale_reads
-	split_votes restores acked_count first was before count unmet`)
+	split_votes restores first_saved_at first_verified_at acked_count first was before count unmet`)
 
 // IsAboutHistory reports whether the condition describes only what was done, and no state that could be undone.
 func (c *Condition) IsAboutHistory() bool {

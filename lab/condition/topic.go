@@ -11,7 +11,7 @@ import (
 var dataWords = strings.Fields(`revision acked_count writes reads compacted leases watches snapshots restores committed keys acked
 	outcome saved verified called refused exits watched read version mod create lease_of succeeded before asked retried
 	missing was intact leased_at ttl_of object ran now elapsed unmet count
-	compacted_watches times_written expired_after`)
+	compacted_watches times_written expired_after first_saved_at first_verified_at`)
 
 // IsAboutData reports whether the first clause that is false depends only on keys, files or requests. Then a member that
 // is down has no bearing on it, as long as the cluster works.

@@ -51,6 +51,9 @@ var nameWords = map[string]string{
 	"unavailable": "there was no leader for %s s",
 	"voters":      "voting members: %s|there are no voting members",
 
+	"first_saved_at":    "the first snapshot was saved at %c|no snapshot has been saved",
+	"first_verified_at": "a snapshot was first verified at %c|no snapshot has been verified",
+
 	"sites_changed": "a machine's site or a round trip was changed|the sites and round trips are unchanged",
 }
 

@@ -1,0 +1,37 @@
+//go:build !wasip1
+
+package main
+
+import (
+	"strings"
+	"testing"
+)
+
+// An attempt that only a new start can help must end. Otherwise its goal reads "Not met yet" forever.
+func TestAttemptsThatCannotPassEnd(t *testing.T) {
+	all, executor := builtInExercises(t), native(t)
+	for _, test := range []struct{ attempt, reason string }{
+		{"snapshot-restore/verifies-after-wipe", "before you verified"},
+		{"snapshot-restore/no-backup", "before you verified"},
+		{"force-new-cluster/copy-too-late", "before you saved"},
+		{"incident-one-down/no-backup", "before you saved"},
+		{"incident-two-down/wiped-before-the-snapshot", "before you saved"},
+		{"incident-no-backup/start-empty", "before you saved"},
+		{"move-the-leader/kill-the-heir-too", "half a second"},
+		{"rolling-restart/leader-without-handing-over", "half a second"},
+		{"tune-the-timeouts/killed-for-the-rollout", "for a second"},
+		{"tls-expired/restart-everything", "was restarted"},
+		{"unknown-write/deleted-and-paid-again", "paid twice"},
+	} {
+		t.Run(test.attempt, func(t *testing.T) {
+			e, script := wrongAttempt(all, test.attempt)
+			verdict := verdictOf(t, executor, e, script)
+			if !verdict.Complete || verdict.Passed {
+				t.Fatalf("the attempt has not failed, and is at the step %q", verdict.StopsAt())
+			}
+			if len(verdict.Violations) == 0 || !strings.Contains(verdict.Violations[0].Text, test.reason) {
+				t.Errorf("violations: %+v, want %q in the first", verdict.Violations, test.reason)
+			}
+		})
+	}
+}
