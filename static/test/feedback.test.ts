@@ -108,6 +108,13 @@ test("a run of an earlier lab gets its message from steps and violations", () =>
   assert.match(shown(typed, never, { t: 1, type: "verdict" }), /^X\./);
 });
 
+test("an attempt with a failed goal is not passed, whatever else the grader says", () => {
+  const failed: Event = { t: 2, type: "step", step: "a", state: "failed", seen: "too late" };
+  for (const later of [typed, said(3, "rule", "Broken."), checked("X")]) {
+    assert.equal(messageOf(after(failed, later), false).title, "Not passed: goal 1 has failed");
+  }
+});
+
 test("a broken rule and a failed attempt name starting over, once", () => {
   const fatal = (text: string): Event[] => [
     { t: 1, type: "violation", step: "a", text, expected: "never: x" },
@@ -117,6 +124,34 @@ test("a broken rule and a failed attempt name starting over, once", () => {
   assert.equal(shown(typed, ...fatal("You paid twice.")), "You paid twice. Start over to pass the exercise.");
   assert.equal(shown(typed, said(1, "rule", "Wiped. Start over.")), "Wiped. Start over.");
   assert.equal(shown(typed, ...fatal("Wiped. Start over.")), "Wiped. Start over.");
+});
+
+test("long feedback is shortened to one cause and its next action, and the rest stays available", () => {
+  const ran = `when you ran \`${"x. ".repeat(50)}\``;
+  const damage = `m2 has been down since 0:08, ${ran}. Run \`lab start m2\`. 2 more things are broken.`;
+  const repair = "m2 has been down since 0:08. Run `lab start m2`.";
+  const lost = "The key a was deleted. ";
+  const command = `Run \`iptables -D ${"-j DROP ".repeat(15)}\` there.`;
+  const cases: [Event, string | undefined][] = [
+    [said(1, "step", "m1 is down. Start it"), undefined],
+    [said(1, "rule", damage), repair],
+    [said(1, "rule", lost + damage), repair],
+    [said(1, "rule", lost.repeat(9)), `${lost}If you cannot undo this, start over.`],
+    [said(1, "rule", `${lost}${"That is bad. ".repeat(12)}Start over.`), `${lost}Start over.`],
+    [said(1, "step", `\`${"w".repeat(200)}\` is wrong`), `\`${"w".repeat(148)}…\``],
+    [
+      said(1, "step", `m1 ${"drops all ".repeat(9)}packets. ${command}`),
+      `m1 ${"drops all ".repeat(5)}drops… ${command}`,
+    ],
+    [said(1, "step", "m1 printed:\none\ntwo"), "m1 printed: one two"],
+    [checked(`m1 is wrong. Wipe it\n${"m1 and m2 are apart.\n".repeat(2)}`), "m1 is wrong. Wipe it."],
+    [checked(`m1 and m2 are apart.\n${damage}`), repair],
+    [{ ...checked("m1 is down"), why: `It was killed, ${ran}.` } as Event, "m1 is down. It was killed."],
+  ];
+  for (const [event, brief] of cases) {
+    assert.equal(messageOf(after(active("x"), typed, event), false).brief, brief);
+  }
+  assert.ok(shown(typed, said(1, "rule", damage)).startsWith(damage));
 });
 
 test("a name at the start of a message keeps its case", () => {

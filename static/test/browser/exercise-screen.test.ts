@@ -70,7 +70,7 @@ test("a reload returns to the terminal, and starting over leaves nothing of the 
   const page = await visit.open(LAPTOP);
   await page.goto(`${site}/exercises/snapshot-restore/`);
   await visit.prompt();
-  await visit.type("lab stop all; lab wipe all");
+  await visit.type("etcdctl --endpoints m1:2379 snapshot save backup.db; lab stop all; lab wipe all");
   await message("Not passed");
   await page.locator("#announcer", { hasText: "Goal failed" }).waitFor({ state: "attached" });
   const reason = (await page.locator("#message p").innerText()).slice(1, 30);

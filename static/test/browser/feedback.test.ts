@@ -60,6 +60,8 @@ test("a check works on a phone while paused and rewound, and shows the learner's
   await page.getByRole("slider", { name: "Timeline" }).press("Home");
   await page.locator(".is-looking-back").waitFor();
   await button("Check my work").press("Enter");
+  await shows("#message", /The check found 1 problem.*www…/);
+  await button("More").press("Enter");
   await shows("#message", value);
   await shows("#announcer", /The check found 1 problem. The key mode is on.*expected.*found/);
   assert.equal(await page.locator("#message img, .is-looking-back, .runs").count(), 0);

@@ -1,5 +1,6 @@
 /** The bar under an exercise's task: the current message, and the buttons that help with it. */
 
+import { useState } from "preact/hooks";
 import type { ExerciseView } from "../../core/state.ts";
 import { allowed } from "../class/room.ts";
 import { queueStatus } from "../class/status.ts";
@@ -51,12 +52,28 @@ function currentMessage({ lab, exercise, workshop, problem }: Checklist, run: Ex
 }
 
 /** The announcer reads new messages aloud, so this is not a live region. */
-function MessageView({ message: { tone, title, lines } }: { message: Message }) {
+function MessageView({ message: { tone, title, lines, brief } }: { message: Message }) {
+  // The text of one message can change every second, so it stays expanded until its title changes.
+  const [expandedTitle, setExpandedTitle] = useState<string | null>(null);
+  if (expandedTitle !== null && expandedTitle !== title) {
+    setExpandedTitle(null);
+  }
+  const expanded = expandedTitle === title;
   return (
     // biome-ignore lint/a11y: a box that scrolls must be reachable by keyboard, and needs a name
     <div id="message" class={`message is-${tone}`} role="group" aria-label={strings.currentMessage} tabIndex={0}>
+      {brief !== undefined && (
+        <button
+          type="button"
+          class="link-button message-more"
+          aria-expanded={expanded}
+          onClick={() => setExpandedTitle(expanded ? null : title)}
+        >
+          {expanded ? strings.messageLess : strings.messageMore}
+        </button>
+      )}
       <h2>{withCode(title)}</h2>
-      {lines.map((line) => (
+      {(brief === undefined || expanded ? lines : [brief]).map((line) => (
         <p key={line}>{withCode(line)}</p>
       ))}
     </div>

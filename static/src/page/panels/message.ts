@@ -2,12 +2,23 @@
 
 import type { ExerciseView, StepView, Verdict } from "../../core/state.ts";
 import { strings } from "../strings.ts";
+import { briefOf, isBrief } from "./brief.ts";
 
 export interface Message {
   readonly tone: "plain" | "check" | "problem" | "good";
   readonly title: string;
   /** Paragraphs, in which backticks mark code. */
   readonly lines: readonly string[];
+  /** Stands in for `lines` until the learner asks for them. Absent if they are short enough. */
+  readonly brief?: string;
+}
+
+type Body = Pick<Message, "lines" | "brief">;
+
+/** `findings` are the parts of `lines` that a brief must convey, and `advice` is its action if they name none. */
+function bodyOf(lines: readonly string[], findings = lines, advice = ""): Body {
+  const isShort = lines.length <= 1 && lines.every(isBrief);
+  return isShort ? { lines } : { lines, brief: briefOf(findings, advice) };
 }
 
 export const isCurrent = ({ state }: StepView): boolean => state === "active" || state === "holding";
@@ -34,8 +45,9 @@ export function sentence(clause: string): string {
 }
 
 /** Ends a text with a way out that always exists, unless its author has already named that one. */
-function withWayOut(text: string, advice: string): string {
-  return /start over/i.test(text) ? sentence(text) : `${sentence(text)} ${advice}`;
+function withWayOut(text: string, advice: string): Body {
+  const finding = sentence(text);
+  return /start over/i.test(text) ? bodyOf([finding]) : bodyOf([`${finding} ${advice}`], [finding], advice);
 }
 
 /** `paused` means that the simulation is at its present, and its time stands still. */
@@ -43,6 +55,12 @@ export function messageOf(run: ExerciseView, paused: boolean): Message {
   const { verdict, lastCheck, feedback } = run;
   if (verdict !== null) {
     return resultOf(run, verdict);
+  }
+  // The later goals are still graded, but nothing that they say can lead to a pass.
+  const failed = run.steps.find(({ state }) => state === "failed");
+  if (failed !== undefined) {
+    const title = strings.goalFailed(run.steps.indexOf(failed) + 1);
+    return { tone: "problem", title, ...withWayOut(failed.seen, strings.startOverToPass) };
   }
   if (run.finalCheckPending) {
     return {
@@ -55,25 +73,26 @@ export function messageOf(run: ExerciseView, paused: boolean): Message {
     return { tone: "check", title: strings.checkRebooting, lines: [] };
   }
   if (lastCheck !== null && !lastCheck.outdated) {
-    const lines = [...lastCheck.unmet.map((line) => byGoal(run, line)), ...(lastCheck.why ? [lastCheck.why] : [])];
-    return { tone: "check", title: strings.checkSummary(lastCheck.unmet.length), lines };
+    const unmet = lastCheck.unmet.map((line) => byGoal(run, line));
+    const why = lastCheck.why ? [lastCheck.why] : [];
+    const lines = [...unmet.map(({ goal, reason }) => goal + reason), ...why];
+    const findings = [...unmet.map(({ reason }) => reason), ...why];
+    return { tone: "check", title: strings.checkSummary(lastCheck.unmet.length), ...bodyOf(lines, findings) };
   }
   if (feedback?.about === "rule") {
-    return { tone: "problem", title: strings.ruleBroken, lines: [withWayOut(feedback.text, strings.undoOrStartOver)] };
-  }
-  const failed = run.steps.find(({ state }) => state === "failed");
-  if (failed !== undefined) {
-    const title = strings.goalFailed(run.steps.indexOf(failed) + 1);
-    return { tone: "problem", title, lines: [withWayOut(failed.seen, strings.startOverToPass)] };
+    return { tone: "problem", title: strings.ruleBroken, ...withWayOut(feedback.text, strings.undoOrStartOver) };
   }
   return goalOf(run);
 }
 
 /** The goals are listed next to the message, so a check's line names its goal by number instead of repeating it. */
-function byGoal({ steps }: ExerciseView, line: string): string {
+function byGoal({ steps }: ExerciseView, line: string): { goal: string; reason: string } {
   const index = steps.findIndex(({ expected }) => expected !== "" && line.startsWith(`${expected}: `));
+  if (index < 0) {
+    return { goal: "", reason: sentence(line) };
+  }
   const reason = line.slice(`${steps[index]?.expected}: `.length);
-  return index < 0 ? sentence(line) : `${strings.goal(index + 1, steps.length)}: ${sentence(reason)}`;
+  return { goal: `${strings.goal(index + 1, steps.length)}: `, reason: sentence(reason) };
 }
 
 /** A step's title describes a state that is not true yet, so it never appears without the word "Goal". */
@@ -90,10 +109,12 @@ function goalOf(run: ExerciseView): Message {
   if (!run.attempted || text === "") {
     return { tone: "plain", title, lines: [strings.gradedAsYouGo] };
   }
+  const finding = sentence(text);
   if (step.reopened) {
-    return { tone: "problem", title, lines: [`${strings.goalReopened} ${sentence(text)}`] };
+    return { tone: "problem", title, ...bodyOf([`${strings.goalReopened} ${finding}`], [finding]) };
   }
-  return { tone: "plain", title, lines: [`${strings.notMetYet} ${sentence(text)}`] };
+  const line = `${strings.notMetYet} ${finding}`;
+  return { tone: "plain", title, ...bodyOf([isBrief(line) ? line : finding]) };
 }
 
 function resultOf(run: ExerciseView, verdict: Verdict): Message {
@@ -106,5 +127,6 @@ function resultOf(run: ExerciseView, verdict: Verdict): Message {
   const fatal = run.violations.findLast(({ at }) => at === verdict.at)?.text;
   const reason = fatal ?? run.steps.find(({ state }) => state === "failed")?.seen;
   const title = `${strings.verdictFailed}: ${strings.verdictPoints(verdict)}`;
-  return { tone: "problem", title, lines: reason === undefined ? [] : [withWayOut(reason, strings.startOverToPass)] };
+  const body = reason === undefined ? { lines: [] } : withWayOut(reason, strings.startOverToPass);
+  return { tone: "problem", title, ...body };
 }
