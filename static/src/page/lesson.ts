@@ -117,4 +117,5 @@ function tellMissing(): void {
   overlay.setAttribute("role", "alert");
   overlay.append(card);
   document.getElementById("overlay")?.replaceChildren(overlay);
+  document.getElementById("bench")?.classList.add("has-failed");
 }

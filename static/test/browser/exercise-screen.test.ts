@@ -132,6 +132,25 @@ test("on a phone, a released anchor opens its exercise, and a block runs above a
   await leader.waitFor({ state: "hidden" });
 });
 
+test("on a phone, a failed download and its way out are on every tab", async () => {
+  const page = await visit.open(PHONE);
+  await page.addInitScript("window.labIsUnreachable = true");
+  const retry = page.getByRole("alert").getByRole("button", { name: "Try again" });
+  for (const address of [LESSON, `${site}/exercises/kill-the-leader/`]) {
+    await page.goto(address);
+    for (const tab of ["lab", "text"]) {
+      await page.locator(`[data-tab-for="${tab}"]`).tap();
+      await retry.tap({ trial: true });
+      assert.doesNotMatch(await page.locator("main").innerText(), /not graded/);
+      assert.deepEqual(await misfits(page), []);
+    }
+  }
+  assert.deepEqual(await visit.inBothThemes(), []);
+  await page.evaluate("window.labIsUnreachable = false");
+  await retry.tap();
+  await message("Goal 1 of 3");
+});
+
 test("each idea of the introduction is true of the cluster, also after going back", async () => {
   const page = await visit.open(LAPTOP);
   await page.goto(site);

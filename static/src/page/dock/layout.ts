@@ -85,6 +85,7 @@ export class Layout {
       bench.classList.toggle("is-editing", usable && dock.terminal?.hasEditor === true);
       bench.classList.toggle("is-compact", usable && this.compact.value);
       bench.classList.toggle("is-maximized", usable && this.maximized.value);
+      bench.classList.toggle("has-failed", ["failed", "crashed"].includes(lab.health.value.is));
       bench.classList.toggle("is-watching", this.watching.value);
       bench.classList.toggle("is-working", this.working.value && this.chosen.value !== false);
     });

@@ -30,8 +30,6 @@ export function bindOnCall(config: LabConfig, bench: Workbench, dock: Dock, layo
     document.body.classList.toggle("is-concealed", lab.concealed.value);
   });
   offerPanels(dock, layout);
-  // On a phone, the error and its retry button are in the other tab.
-  lab.health.subscribe(({ is }) => (is === "failed" || is === "crashed") && shift.onDuty.value && showTab("lab"));
   render(<Monitors shift={shift} dock={dock} layout={layout} />, monitors);
   render(<OnCall shift={shift} reference={new Reference(shift)} />, place);
   void shift.arrive();

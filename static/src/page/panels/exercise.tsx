@@ -19,6 +19,8 @@ export function ChecklistView({ list }: { list: Checklist }) {
   if (run === null && exercise.kind === "program") {
     return null;
   }
+  // The overlay says why there is no lab, on every tab. A message about the attempt would contradict it.
+  const hasLab = list.lab.health.value.is !== "failed";
   return (
     <section class="exercise" aria-label={strings.exerciseArea}>
       <div class="exercise-edge" aria-hidden="true">
@@ -26,7 +28,7 @@ export function ChecklistView({ list }: { list: Checklist }) {
           <i key={step.id} class={`is-${step.state}`} />
         ))}
       </div>
-      <MessageView message={currentMessage(list, run)} />
+      {hasLab && <MessageView message={currentMessage(list, run)} />}
       <p class="problem" role="alert">
         {list.problem.value}
       </p>
@@ -38,7 +40,7 @@ export function ChecklistView({ list }: { list: Checklist }) {
 
 function currentMessage({ lab, exercise, workshop, problem }: Checklist, run: ExerciseView | null): Message {
   if (run === null) {
-    const starting = lab.arriving.value && problem.value === "" && lab.health.value.is !== "failed";
+    const starting = lab.arriving.value && problem.value === "";
     const rewound = !lab.live.value;
     const title = starting ? strings.exerciseStarting : rewound ? strings.beforeExercise : strings.notAnAttempt;
     return { tone: "plain", title: workshop?.restoring.value ? strings.restoring : title, lines: [] };

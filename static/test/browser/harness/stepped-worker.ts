@@ -12,6 +12,8 @@ declare global {
     /** Sends a request to the page's first Worker, and resolves when the page shows its events. */
     controlSteppedLab?: (control: Control) => Promise<void>;
     labIsWithheld?: boolean;
+    /** While this is true, a run fails to start as it does without a connection. */
+    labIsUnreachable?: boolean;
   }
 }
 
@@ -93,6 +95,10 @@ function replaceWorker(): void {
 
     /** Fetches an exercise, as the real Worker does. Returns null after it has reported a failure. */
     private async withSpec(request: Request | Control): Promise<Request | Control | null> {
+      if (request.type === "start" && window.labIsUnreachable) {
+        this.deliver({ type: "failed", during: "start", text: "Failed to fetch" });
+        return null;
+      }
       if (request.type !== "start" || request.exercise === undefined || !("url" in request.exercise)) {
         return request;
       }
