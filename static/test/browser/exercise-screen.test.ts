@@ -151,6 +151,53 @@ test("on a phone, a failed download and its way out are on every tab", async () 
   await message("Goal 1 of 3");
 });
 
+test("on a phone, the buttons fit a finger, and the line being typed stays in view after a wide table", async () => {
+  const page = await visit.open(PHONE);
+  await page.goto(`${site}/exercises/kill-the-leader/`);
+  await page.getByRole("button", { name: "Lab", exact: true }).tap();
+  await page.locator("#terminal").tap();
+  await visit.prompt();
+  await visit.type("etcdctl member list -w table");
+  await page.getByRole("button", { name: /^View table/ }).waitFor();
+  const words = "word ".repeat(14);
+  await page.keyboard.insertText(`echo ${words}end`);
+  await visit.showsInput(`$ echo ${words}end`);
+  assert.equal(await page.locator("#terminal.is-wide").evaluate((terminal) => terminal.scrollLeft), 0);
+  await page.keyboard.press("Home");
+  await page.keyboard.type("true; ");
+  await visit.showsInput(`-+$ true; echo ${words}end`); // nothing is left of the earlier rows
+  assert.ok((await visit.lines()).slice(-2).every((row) => row.length <= 48));
+  const hint = page.getByRole("button", { name: "Hint" });
+  assert.equal(await hint.evaluate((button) => getComputedStyle(button, "::after").height), "44px");
+});
+
+test("on a phone, a prediction's output is in view with its result, and its table does not wrap", async () => {
+  const page = await visit.open(PHONE);
+  await page.goto(LESSON);
+  const prediction = page.locator(".predict", { hasText: "The old leader now restarts" });
+  await prediction.locator("[data-right] input").check();
+  await prediction.getByRole("button", { name: "Submit and run" }).tap();
+  await page.getByRole("button", { name: "Restore and run" }).tap();
+  await prediction.getByText("Correct.", { exact: true }).waitFor();
+  const tables = prediction.locator("pre", { hasText: "APPLIED" });
+  assert.deepEqual(await tables.evaluateAll((all) => all.map((pre) => getComputedStyle(pre).whiteSpace)), ["pre"]);
+  await visit.until("the output is in view", () => isInText(".compare pre"));
+  assert.ok(await isInText(".compare .question-result"));
+});
+
+test("every link of the header is whole on a phone", async () => {
+  for (const width of [320, 360, 390]) {
+    const page = await visit.open({ viewport: { width, height: 700 } });
+    await page.goto(`${site}/lab/`);
+    await page.evaluate(() => document.fonts.ready);
+    assert.deepEqual(
+      (await misfits(page)).filter((fault) => fault.includes("course-link")),
+      [],
+      `${width} px`,
+    );
+  }
+});
+
 test("each idea of the introduction is true of the cluster, also after going back", async () => {
   const page = await visit.open(LAPTOP);
   await page.goto(site);

@@ -21,6 +21,7 @@ import { steps as stepText } from "../strings/steps.ts";
 import { strings } from "../strings.ts";
 import { element } from "./dialog.ts";
 import { lastLines } from "../terminal/logs.ts";
+import { hasTable } from "../terminal/table.ts";
 import { FoldedOutput } from "./folded.tsx";
 
 /** Any line of a block's output can decide the prediction, so this limits only a flood. */
@@ -166,16 +167,14 @@ class PredictionBlock {
       recordAnswer(this.id, outcome === "yes", choice);
     }
     keepPrediction(this.id, { answer, outcome });
-    const inPlace = this.step?.figure.querySelector(".run-output") !== null;
-    this.stage.value = { is: "compared", answer, choice, output: inPlace ? null : (this.step?.output ?? null), outcome };
-    requestAnimationFrame(() => this.showResult());
-  }
-
-  /** The explanations can push the result out of view. A reader who has scrolled away from the question is not moved. */
-  private showResult(): void {
-    const { top, bottom } = this.callout.getBoundingClientRect();
-    if (top < innerHeight && bottom > innerHeight) {
-      this.callout.querySelector(".compare")?.scrollIntoView({ block: "nearest" });
+    // A phone cannot show the result and the output under the block together, so the output moves to the result.
+    const inPlace = this.step?.figure.querySelector(".run-output") ?? null;
+    const isWatched = isInView(this.callout) || (inPlace !== null && isInView(inPlace.parentElement ?? inPlace));
+    inPlace?.classList.add("is-moved");
+    this.stage.value = { is: "compared", answer, choice, output: this.step?.output ?? null, outcome };
+    // The explanations can push the result out of view. A reader who has scrolled away is not moved.
+    if (isWatched) {
+      requestAnimationFrame(() => this.callout.querySelector(".compare")?.scrollIntoView({ block: "nearest" }));
     }
   }
 
@@ -242,6 +241,11 @@ class PredictionBlock {
       item.querySelector(".choice-why")?.toggleAttribute("hidden", !explained);
     });
   }
+}
+
+function isInView(part: Element): boolean {
+  const { top, bottom } = part.getBoundingClientRect();
+  return top < innerHeight && bottom > 0;
 }
 
 function wordsOf(choice: HTMLElement | undefined): string {
@@ -381,9 +385,8 @@ function Compared({ block, stage }: { block: PredictionBlock; stage: Extract<Sta
 
 function Happened({ output }: { output: string }) {
   const text = lastLines(output, SHOWN_LINES);
-  const hasTable = /^\+-+\+/m.test(text);
   return (
-    <dl class={hasTable ? "has-table" : undefined}>
+    <dl class={hasTable(text) ? "has-table" : undefined}>
       <dt>{strings.predictHappened}</dt>
       <dd>
         {text === "" ? <p>{strings.predictSilent}</p> : <pre tabIndex={0} dir="ltr"><FoldedOutput output={text} /></pre>}

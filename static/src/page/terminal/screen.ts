@@ -11,8 +11,8 @@ import { motionReduced, theme } from "../appearance.ts";
 import { LineButtons } from "./buttons.ts";
 import { terminalColours } from "./colours.ts";
 import { redirectStyles } from "./stylesheets.ts";
-import { lastTable, type Table, tableButton, withAsciiBorders } from "./table.ts";
-import { textWidth } from "./width.ts";
+import { HEADING, lastTable, type Table, tableButton, withAsciiBorders } from "./table.ts";
+import { breakRows, textWidth } from "./width.ts";
 
 const FALLBACK = 'ui-monospace, "SF Mono", "Cascadia Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace';
 const FONT = `"IBM Plex Mono", ${FALLBACK}`;
@@ -25,9 +25,6 @@ const MAX_TABLE_COLUMNS = 320;
 const TABLE_CHARS = 20_000;
 /** Lines kept for screen readers. */
 const SPOKEN_LINES = 60;
-
-/** The names of a table's columns: MEMBER  STATE  ROLE. */
-const heading = /^[A-Z][\w%()#]*(?: [\w%()#]+)*(?: {2,}|\t)(?:[A-Z][A-Z\d%()# ]+(?: {2,}|\t)?)+$/;
 
 /** The line that is being edited. */
 export interface Edited {
@@ -187,28 +184,31 @@ export class Screen {
     }
   }
 
-  /** paint draws the edited line with the cursor in its place. */
+  /** Draws the edited line with the cursor in its place. It wraps where the view ends, even below a wider table. */
   paint(): void {
     const edited = this.edited();
     if (edited === null) {
       return;
     }
     this.freshLine();
-    const { cols } = this;
+    const cols = Math.min(this.cols, this.visibleCols);
     const { early, text, before } = edited;
     const above = early.map((line, i) => (i === 0 ? edited.prompt + line : line));
-    const rowsAbove = above.reduce((rows, line) => rows + Math.max(1, Math.ceil(textWidth(line) / cols)), 0);
+    const rowsAbove = above.reduce((rows, line) => rows + Math.max(1, Math.ceil(textWidth(line) / this.cols)), 0);
     const prompt = above.length === 0 ? edited.prompt : "";
     const total = textWidth(prompt) + textWidth(text);
     const at = textWidth(prompt) + textWidth(before);
     const wrap = total > 0 && total % cols === 0 ? " \x1b[D" : "";
+    const typed = cols < this.cols ? breakRows(prompt + text, cols) : prompt + text + wrap;
     const up = Math.floor(total / cols) - Math.floor(at / cols);
     const right = at % cols;
     this.term.write(
-      `${above.map((line) => `${line}\n`).join("")}${prompt}${text}${wrap}${up > 0 ? `\x1b[${up}A` : ""}\r${right > 0 ? `\x1b[${right}C` : ""}`,
+      `${above.map((line) => `${line}\n`).join("")}${typed}${up > 0 ? `\x1b[${up}A` : ""}\r${right > 0 ? `\x1b[${right}C` : ""}`,
     );
     this.painted = rowsAbove + Math.floor(at / cols);
-    this.follow(right);
+    if (cols < this.cols) {
+      this.container.scrollLeft = 0;
+    }
   }
 
   unpaint(): void {
@@ -270,7 +270,7 @@ export class Screen {
   private widen(text: string): void {
     const lines = withAsciiBorders(text).split("\n");
     const rows = lines.filter((line) => {
-      this.columns ||= heading.test(line);
+      this.columns ||= HEADING.test(line);
       return this.columns || line.startsWith("| ") || line.startsWith("+-");
     });
     const columns = Math.min(MAX_TABLE_COLUMNS, Math.max(0, ...rows.map((row) => textWidth(row))));
@@ -280,19 +280,6 @@ export class Screen {
     if (columns > this.widest || (this.widest > 0 && !this.printedTable && text.split("\n").some(overflows))) {
       this.widest = columns;
       this.resize();
-    }
-  }
-
-  /** A wide terminal is scrolled so that the cursor is in sight. */
-  private follow(column: number): void {
-    if (!this.container.classList.contains("is-wide")) {
-      return;
-    }
-    const width = (this.term.element?.querySelector(".xterm-screen")?.clientWidth ?? 0) / this.term.cols;
-    const at = column * width;
-    const { scrollLeft, clientWidth } = this.container;
-    if (at < scrollLeft || at > scrollLeft + clientWidth - 40) {
-      this.container.scrollLeft = Math.max(0, at - clientWidth / 2);
     }
   }
 }

@@ -6,6 +6,16 @@ import { strings } from "../strings.ts";
 /** The header and then the rows. */
 export type Table = readonly (readonly string[])[];
 
+/** The names of a table's columns: MEMBER  STATE  ROLE. */
+export const HEADING = /^[A-Z][\w%()#]*(?: [\w%()#]+)*(?: {2,}|\t)(?:[A-Z][A-Z\d%()# ]+(?: {2,}|\t)?)+$/;
+
+/** Reports whether output has a table, boxed or not, whose rows would be unreadable if they wrapped. */
+export function hasTable(output: string): boolean {
+  return withAsciiBorders(output)
+    .split("\n")
+    .some((line) => HEADING.test(line) || line.startsWith("+-"));
+}
+
 /** Replaces the box-drawing characters of etcd 3.7's tables with those of earlier versions. */
 export function withAsciiBorders(text: string): string {
   return text

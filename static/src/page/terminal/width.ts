@@ -35,3 +35,15 @@ export function textWidth(chars: Iterable<string>): number {
   }
   return sum;
 }
+
+/** Adds a line break after each full row, so that the cursor ends on row `floor(textWidth(text) / columns)`. */
+export function breakRows(text: string, columns: number): string {
+  let rows = "";
+  let column = 0;
+  for (const char of text) {
+    column += charWidth(char);
+    rows += column < columns ? char : `${char}\n`;
+    column %= columns;
+  }
+  return rows;
+}
