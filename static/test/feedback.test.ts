@@ -130,12 +130,14 @@ test("long feedback is shortened to one cause and its next action, and the rest 
   const ran = `when you ran \`${"x. ".repeat(50)}\``;
   const damage = `m2 has been down since 0:08, ${ran}. Run \`lab start m2\`. 2 more things are broken.`;
   const repair = "m2 has been down since 0:08. Run `lab start m2`.";
+  const paused = "m2 has been paused since 0:08, when you ran `lab pause m2`. Run `lab resume m2`.";
   const lost = "The key a was deleted. ";
   const command = `Run \`iptables -D ${"-j DROP ".repeat(15)}\` there.`;
   const cases: [Event, string | undefined][] = [
     [said(1, "step", "m1 is down. Start it"), undefined],
     [said(1, "rule", damage), repair],
     [said(1, "rule", lost + damage), repair],
+    [said(1, "rule", lost.repeat(5) + paused), paused],
     [said(1, "rule", lost.repeat(9)), `${lost}If you cannot undo this, start over.`],
     [said(1, "rule", `${lost}${"That is bad. ".repeat(12)}Start over.`), `${lost}Start over.`],
     [said(1, "step", `\`${"w".repeat(200)}\` is wrong`), `\`${"w".repeat(148)}…\``],

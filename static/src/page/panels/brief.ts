@@ -13,7 +13,7 @@ remove|renew|repair|replace|restart|restore|resume|run|save|set|start|stop|switc
 wipe|write`;
 const INSTRUCTION = new RegExp(`^(?:if [^,]+, )?(?:${VERBS})\\b`, "i");
 
-/** The end of a cause that quotes the learner's command, which can be longer than all the rest. */
+/** The end of a cause that quotes the learner's command, which is the first thing to go if it does not fit. */
 const COMMAND = /, (?:when|after) you ran .*$/s;
 
 const length = (...parts: string[]): number => plainText(parts.join(" ")).length;
@@ -29,7 +29,7 @@ export function isBrief(text: string): boolean {
  * before it, while starting over follows from the first.
  */
 export function briefOf(paragraphs: readonly string[], advice = ""): string {
-  const findings = paragraphs.map((paragraph) => sentencesOf(paragraph).map((one) => one.replace(COMMAND, ".")));
+  const findings = paragraphs.map(sentencesOf);
   for (const sentences of findings) {
     const at = sentences.findIndex((one, i) => i > 0 && INSTRUCTION.test(one));
     const [action = "", next = ""] = sentences.slice(at);
@@ -38,14 +38,15 @@ export function briefOf(paragraphs: readonly string[], advice = ""): string {
       return fill([cause, action, ...(INSTRUCTION.test(next) ? [next] : [])], 2);
     }
   }
-  const sentences = findings.flat();
+  const sentences = findings.flat().map((one, i) => (i === 0 ? one : one.replace(COMMAND, ".")));
   return advice === "" ? fill(sentences, 1) : fill([sentences[0] ?? "", advice], 2);
 }
 
 /** Joins the `required` first sentences, cutting the very first if necessary, and as many more as fit. */
 function fill([cause = "", ...rest]: readonly string[], required: number): string {
   const shown = rest.slice(0, required - 1);
-  shown.unshift(cut(cause, Math.max(MIN_CAUSE_CHARS, MAX_CHARS - length("", ...shown))));
+  const room = Math.max(MIN_CAUSE_CHARS, MAX_CHARS - length("", ...shown));
+  shown.unshift(length(cause) <= room ? cause : cut(cause.replace(COMMAND, "."), room));
   for (const next of rest.slice(required - 1)) {
     if (length(...shown, next) > MAX_CHARS) {
       break;
