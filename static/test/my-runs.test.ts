@@ -278,6 +278,17 @@ test("a browser that stores nothing keeps the earlier attempts while the page is
   );
 });
 
+test("a large file does not take the room of the learner's own runs", () => {
+  const local = inMemory();
+  const { setItem } = local;
+  local.setItem = (name, text) => (text.length > 5000 && local.length > 0 ? assert.fail("full") : setItem(name, text));
+  const tab = openTab({ local, learner: "" });
+  tab.type("mine");
+  tab.receive(attempt(8, "x".repeat(5000)), "file");
+  tab.keeper.save();
+  assert.deepEqual(linesOf(tab.visit().recording), ["mine"]);
+});
+
 function entry(name: string, recording: Recording, more: Partial<KeptRun> = {}): Found {
   return {
     name,

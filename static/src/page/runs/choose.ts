@@ -117,14 +117,13 @@ function withoutRepeats(stored: readonly Found[]): Found[] {
 
 function continues(longer: Recording, shorter: Recording): boolean {
   const { inputs } = shorter;
-  const sameStart =
-    longer.seed === shorter.seed && longer.lab === shorter.lab && sameWorld(longer.world, shorter.world);
   // The ticks tell most runs apart, and cost much less than the text of an exercise.
-  if (!sameStart || !inputs.every(([tick], i) => tick === longer.inputs[i]?.[0])) {
+  const sameTicks = inputs.every(([tick], i) => tick === longer.inputs[i]?.[0]);
+  if (!sameTicks || longer.seed !== shorter.seed || longer.lab !== shorter.lab) {
     return false;
   }
   const textOf = (part: Recording["inputs"]): string => canonicalJson(part as unknown as Json);
-  return textOf(inputs) === textOf(longer.inputs.slice(0, inputs.length));
+  return sameWorld(longer.world, shorter.world) && textOf(inputs) === textOf(longer.inputs.slice(0, inputs.length));
 }
 
 export function countLines({ inputs }: Recording): number {

@@ -16,11 +16,10 @@ import { type Address, anybody, chooseRun, covers, isEmpty, latestOwnRun, listed
 import { type Drafts, lastErasure } from "./drafts.ts";
 import { isUntouched } from "./places.ts";
 import { type Edits, entryOf, type Found, keep, type KeptRun, type Received, storedRuns, writeRun } from "./store.ts";
+import { dropLink, point, pointer } from "./tab.ts";
 
 export type { Found };
 
-/** In sessionStorage, with a place behind it. */
-const POINTER = "quorumlab.run.";
 const EVERY_MS = 1_000;
 /** Writing may take one part in so many of the time. */
 const SHARE = 50;
@@ -248,7 +247,9 @@ export class Keeper implements Drafts {
     const entry = (this.entry ??= entryOf(this.place, Date.now()));
     const shelf = store();
     const smaller = [{ ...kept, edits: {} }, { ...kept, branches: [] }, { ...kept, edits: {}, branches: [] }];
-    const written = [kept, ...smaller].find((run) => shelf !== null && keep(shelf, entry, writeRun(run)));
+    // A file that is only looked at can be opened again, so it must not cost the learner's own runs their room.
+    const mayEvict = this.guest === null;
+    const written = [kept, ...smaller].find((run) => shelf !== null && keep(shelf, entry, writeRun(run), mayEvict));
     if (written === kept) {
       this.unstored.delete(entry);
     } else {
@@ -337,18 +338,6 @@ export class Keeper implements Drafts {
   }
 }
 
-/** Removes the run from the address, so that a reload does not return to it. */
-function dropLink(): void {
-  const address = new URL(location.href);
-  if (address.searchParams.has("watch")) {
-    address.searchParams.delete("watch");
-  }
-  if (new URLSearchParams(address.hash.slice(1)).has("run")) {
-    address.hash = "";
-  }
-  history.replaceState(history.state, "", address);
-}
-
 /** store is null where the browser keeps nothing. */
 function store(): Storage | null {
   try {
@@ -361,21 +350,4 @@ function store(): Storage | null {
 function readPlaces(places: readonly string[]): Found[] {
   const shelf = store();
   return shelf === null ? [] : storedRuns(shelf, places);
-}
-
-/** pointer is the entry of the run that this tab had at a place; empty if that run was fresh, null if it had none. */
-function pointer(place: string): string | null {
-  try {
-    return sessionStorage.getItem(POINTER + place);
-  } catch {
-    return null;
-  }
-}
-
-function point(place: string, entry: string): void {
-  try {
-    sessionStorage.setItem(POINTER + place, entry);
-  } catch {
-    // Then the newest run of the place is found.
-  }
 }

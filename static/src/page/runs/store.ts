@@ -141,14 +141,14 @@ function dated(kept: KeptRun): KeptRun {
 }
 
 /** Writes an entry, and removes the oldest runs if there is no room. If it still does not fit, they are put back. */
-export function keep(shelf: Shelf, name: string, text: string): boolean {
+export function keep(shelf: Shelf, name: string, text: string, mayEvict = true): boolean {
   const removed = new Map<string, string>();
   for (;;) {
     try {
       shelf.setItem(name, text);
       return true;
     } catch {
-      const spare = largestCopy(shelf) ?? oldestRun(shelf, name);
+      const spare = mayEvict ? (largestCopy(shelf) ?? oldestRun(shelf, name)) : undefined;
       if (spare === undefined) {
         removed.forEach((was, other) => shelf.setItem(other, was));
         return false;
