@@ -110,8 +110,12 @@ function isOf({ learner, seed }: Visitor, kept: KeptRun): boolean {
 
 /** A tab that was left open stores its run again, although another tab has continued it. */
 function withoutRepeats(stored: readonly Found[]): Found[] {
-  const isRepeat = ({ kept }: Found, at: number): boolean =>
-    !isEmpty(kept) && stored.some((other, i) => covers(other.kept, kept) && (i < at || !covers(kept, other.kept)));
+  const isRepeat = ({ kept }: Found, at: number): boolean => {
+    // Of two equal entries, the newer one stays.
+    const replaces = (other: Found, i: number): boolean =>
+      i !== at && covers(other.kept, kept) && (i < at || !covers(kept, other.kept));
+    return !isEmpty(kept) && stored.some(replaces);
+  };
   return stored.filter((found, at) => !isRepeat(found, at));
 }
 
