@@ -65,7 +65,7 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		{"kill-the-leader/follower-first", "did not take over within 10 seconds. Run `lab start all`", true},
 		{"snapshot-restore/three-separate-clusters", "was not restored as one of three members", false},
 		{"split-six/wrote-after-healing", "Now the two groups of three are gone. Partition the network again", false},
-		{"kill-the-leader/kill-a-follower", "Run `lab start all` first", false},
+		{"kill-the-leader/kill-a-follower", "if a member is down, and take the leader down", false},
 		{"split-six/three-groups-of-two", "the members form 3 groups of 2 (m1, m2 | m3, m4 | m5, m6). Now all", false},
 		{"stale-read/default-read-wrong-port", "through m3 went to the peer port", false},
 		{"pre-vote/too-short", " of the required 9.9 s. Now ", false},
@@ -132,6 +132,14 @@ func TestARestoreSaysToStopMembersThatStartedEmpty(t *testing.T) {
 		`
 	if step := stoppedStep(t, executor, e, early); !strings.Contains(step.Seen, "Run `lab stop all` and `lab wipe all`") {
 		t.Errorf("the feedback is %q", step.Seen)
+	}
+	for mistake, advice := range map[string]string{
+		"lab stop all; sleep 3":            "not from the snapshot. Run `lab wipe all`",
+		"rm backup.db; lab wait 10s; true": "backup.db is missing",
+	} {
+		if step := stoppedStep(t, executor, e, early+mistake); !strings.Contains(step.Seen, advice) {
+			t.Errorf("after %s, the feedback is %q", mistake, step.Seen)
+		}
 	}
 	_, restore, _ := strings.Cut(e.Solution, "lab wipe all\n")
 	if verdict := verdictOf(t, executor, e, early+"lab stop all; lab wipe all\n"+restore); !verdict.Passed {

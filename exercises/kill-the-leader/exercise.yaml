@@ -14,7 +14,7 @@ steps:
     title: Take the leader down
     until: >
       fallen and not up(fallen) if survivors or not fallen and all([up(m) for m in members]) else
-      unmet("the leader must go down while both followers run. Run `lab start all` first")
+      unmet("the leader must go down while both followers run. Run `lab start all` if a member is down, and take the leader down")
     hints:
       - "`lab status` shows each member's role. In the diagram, the leader is the hexagon."
       - "`lab kill m2` kills m2, and `lab kill leader` kills the current leader."
@@ -25,7 +25,7 @@ steps:
     title: Let the other two elect a leader
     until: >
       leader and (survivors and leader.elected_at - fallen_at <= 10 or
-      unmet("the two followers did not take over within 10 seconds. Run `lab start all`, and try again"))
+      unmet("the two followers did not take over within 10 seconds. Run `lab start all` if a member is down, and take the leader down again"))
     hints:
       - The election starts automatically after a timeout of one to two seconds.
       - "`lab until leader` waits until there is a leader."
@@ -48,8 +48,8 @@ steps:
 never:
   - when: quorum_lost
     say: >-
-      The cluster has lost its quorum: two of its three members must be running and connected. Run `lab start all`
-      (or `lab resume all` after a pause, and `lab heal` after a partition).
+      The cluster has lost its quorum, which is two connected members. Run `lab start all`. After a pause, use
+      `lab resume all`, and after a partition, `lab heal`.
 
 par: {commands: 3, unavailable: 4s}
 

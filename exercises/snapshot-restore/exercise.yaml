@@ -16,7 +16,8 @@ steps:
   - id: saved
     title: Save a snapshot of all the data in `backup.db`
     until: >
-      (saved("backup.db") or unmet("there is no snapshot in backup.db. Save one from a single member's endpoint")) and
+      (saved("backup.db") or unmet("backup.db is missing. Move your snapshot there, or start over if it is gone"
+      if any([m.wiped_at for m in machines]) else "there is no snapshot in backup.db. Save one from a single member's endpoint")) and
       saved("backup.db").rev >= first.revision
     holds_until: restored
     points: 2
@@ -55,6 +56,8 @@ steps:
     until: >
       (not any([m.up and not restored(m) for m in [m1, m2, m3]]) or
       unmet("a member is running without the snapshot's data. Run `lab stop all` and `lab wipe all`, and restore before you start them"))
+      and (all([m.wiped or restored(m) for m in [m1, m2, m3]]) or
+      unmet("a member has data that is not from the snapshot. Run `lab wipe all`, and restore each member"))
       and all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
       and (all([restored(m).size == 3 for m in [m1, m2, m3]]) or
       unmet("a member was not restored as one of three members. Stop and wipe all, and restore each with its name, peer URL and the full `--initial-cluster`"))
