@@ -96,6 +96,11 @@ test("an incident hides its cause until it is repaired, survives a reload, and h
   assert.match(page.url(), /\/on-call\/\?incident=\d+$/);
   await page.reload();
   await page.getByText("Find out which members respond").waitFor();
+  await button("Put this incident aside").click();
+  await page.getByRole("button", { name: /^Continue incident \d+$/ }).waitFor();
+  await isAccessible(page, "start with an open incident");
+  await page.getByRole("button", { name: /^Continue incident/ }).click();
+  await page.getByText("Find out which members respond").waitFor();
   await page.getByLabel("Cause", { exact: true }).selectOption(CAUSE);
   await button("Resolve").click();
   await page.locator(".incident-feedback", { hasText: "Your diagnosis is saved, and" }).waitFor();

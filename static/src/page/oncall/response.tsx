@@ -36,6 +36,11 @@ export function Response({ shift, identity }: { shift: Shift; identity: Identity
         <Rules rules={lab.state.exercise?.rules ?? []} />
       </section>
       <Hints shift={shift} />
+      {shift.workshop === null && (
+        <section>
+          <Button label={text.putAside} act={() => shift.leave()} />
+        </section>
+      )}
     </>
   );
 }

@@ -16,6 +16,7 @@ const own = inLocale({
   numberNote: "The same number gives a colleague the same incident.",
   loading: "Loading the incident…",
   assignedNote: (level: string) => `Your workshop has assigned you an incident. Difficulty: ${level}.`,
+  putAside: "Put this incident aside",
   continueIncident: (number: number) => `Continue incident ${number}`,
   lastDebrief: (number: number) => `Reopen the debrief of incident ${number}`,
   history: "Your incidents",
