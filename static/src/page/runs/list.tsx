@@ -76,7 +76,15 @@ function rowsOf({ lab, keeper }: RunsHost): Row[] {
     return [...branches, run].map((one) => ({ run: one, found, received }));
   });
   const current = here.map((run): Row => ({ run, found: null, received: keeper.received.value }));
-  return [...stored, ...current].sort((a, b) => (a.run.began ?? 0) - (b.run.began ?? 0) || a.run.id - b.run.id);
+  return [...stored, ...current].sort(
+    (a, b) => (a.run.began ?? 0) - (b.run.began ?? 0) || a.run.id - b.run.id || byInputs(a.run, b.run),
+  );
+}
+
+/** Orders the runs that two tabs have continued from one, by the first input in which they differ. */
+function byInputs({ recording: a }: Branch, { recording: b }: Branch): number {
+  const at = a.inputs.findIndex(([tick], i) => tick !== b.inputs[i]?.[0]);
+  return at < 0 ? a.inputs.length - b.inputs.length : (a.inputs[at]?.[0] ?? 0) - (b.inputs[at]?.[0] ?? 0);
 }
 
 function labelOf({ run, found, received }: Row, number: number): string {

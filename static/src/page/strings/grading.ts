@@ -16,7 +16,7 @@ export const grading = {
   messageLess: "Less",
   exerciseStarting: "Starting the exercise…",
   loadingRun: "Loading the run…",
-  sharedResult: "This run came from a link or a file. It does not count for you.",
+  sharedResult: "This run does not count for you.",
   beforeExercise: "You are looking at a moment before the exercise began",
   notAnAttempt: "This cluster is not graded. Start over to begin the exercise.",
   gradedAsYouGo: "Type commands in the terminal. The lab grades your work as you go.",
