@@ -103,7 +103,8 @@ test("what is typed while looking back begins another run there, and the run tha
   say({ type: "recording", recording: { ...recording, inputs: [...recording.inputs, later], ticks: 200 }, events: 1, sha256: "" });
   await new Promise(setImmediate);
   assert.deepEqual(sent.at(-1), { type: "start", lab: source, recording: { ...recording, ticks: 150 }, untilTick: 150 });
-  assert.deepEqual([lab.runs.shown.value, lab.runs.left.value.map(({ id }) => id)], [{ id: 2, from: 1_500_000 }, [1]]);
+  const { id, from } = lab.runs.shown.value;
+  assert.deepEqual([id, from, lab.runs.left.value.map((run) => run.id)], [2, 1_500_000, [1]]);
   say({ type: "started", lab: source.sha256, world: recording.world, seed: 1 });
   status("paused", 0, 150);
   assert.deepEqual(sent.slice(-2), [{ type: "input", input: { type: "line", session: 1, text: "pwd" } }, { type: "pace", speed: 1 }]);

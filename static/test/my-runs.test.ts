@@ -33,7 +33,7 @@ const LAB = { url: "/lab.wasm", sha256: "ab".repeat(32), bytes: 1 };
 const EXERCISE = { id: "task", sha256: "cd".repeat(32) };
 const PAGE = "https://lab.example/exercises/task/";
 const WORLD = { members: 3 };
-const ENTERED: StampedInput = [0, { type: "exercise", spec: {} }];
+const ENTERED: StampedInput = [0, { type: "exercise", ...EXERCISE, spec: {} }];
 
 function attempt(seed: number, ...lines: string[]): Recording {
   const typed = lines.map((text, i): StampedInput => [10 + i, { type: "line", session: 1, text }]);
@@ -54,7 +54,7 @@ class ScriptedWorker {
 
   send(request: Request): void {
     if (request.type === "start") {
-      this.run = "recording" in request ? request.recording : attempt(request.seed);
+      this.run = request.recording ?? attempt(request.seed ?? 0);
       const { seed, ticks: tick, inputs } = this.run;
       const now = tick * 10_000;
       this.say({ type: "started", lab: LAB.sha256, world: WORLD, seed, exercise: EXERCISE });

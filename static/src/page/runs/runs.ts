@@ -378,7 +378,7 @@ export class Runs {
     } else if (after.look !== null) {
       this.pace.pause();
       this.view.turn(after.look);
-    } else {
+    } else if (!after.play) {
       this.pace.pausedToLook = true; // nobody chose this pause, so a command ends it
     }
     this.replay.release().forEach((input) => this.enter(input));
