@@ -23,7 +23,7 @@ const (
 const terminalScript = headers.AssetPrefix + "console-"
 
 // largeScript is the size in bytes from which a second download of a script costs more than a request.
-const largeScript = 32 << 10
+const largeScript = 8 << 10
 
 // smallPack is the size in bytes below which strong compression is not worth setting up its large tables.
 const smallPack = 64 << 10
