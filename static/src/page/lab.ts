@@ -214,7 +214,8 @@ export class Lab extends Listeners {
       return;
     }
     this.remote.tell({ type: "input", input });
-    if ((this.pace.returned.value || this.pace.pausedToLook) && input.type !== "complete") {
+    const endsPause = this.pace.returned.value || this.pace.pausedToLook || (this.pace.pausedAtEnd && input.type === "line");
+    if (endsPause && input.type !== "complete") {
       this.play();
     }
     if (!this.playing.value && this.health.value.is === "running") {

@@ -30,6 +30,8 @@ export class Pace {
   stopAt = Infinity;
   /** Time stands still only because the learner rewound, so a command at the present may resume it. */
   pausedToLook = false;
+  /** Time stands still only because a run was opened at its end, so a typed line may resume it. */
+  pausedAtEnd = false;
   private phase: Phase = "booting";
   private readyAt = 0;
   /** Time was asked to go on, and the Worker has not said yet that it does: a pause it tells of is an earlier one. */
@@ -43,7 +45,7 @@ export class Pace {
   }
 
   play(): void {
-    this.pausedToLook = false;
+    this.pausedToLook = this.pausedAtEnd = false;
     batch(() => {
       this.playing.value = true;
       this.held.value = false;
@@ -53,7 +55,7 @@ export class Pace {
   }
 
   pause(): void {
-    this.pausedToLook = false;
+    this.pausedToLook = this.pausedAtEnd = false;
     this.playing.value = false;
     this.ask(0);
   }
@@ -74,7 +76,7 @@ export class Pace {
 
   /** step pauses, and lets the world go on by one tick or to its next event. */
   step(by: "tick" | "event"): void {
-    this.pausedToLook = false;
+    this.pausedToLook = this.pausedAtEnd = false;
     this.awaited = false;
     this.playing.value = false;
     this.held.value = false;
@@ -85,7 +87,7 @@ export class Pace {
 
   /** runUntil lets the world run as fast as can be until something happens, and pause there. */
   runUntil(until: Until): void {
-    this.pausedToLook = false;
+    this.pausedToLook = this.pausedAtEnd = false;
     this.held.value = false;
     this.awaited = false;
     this.tell({ type: "step", by: "until", until });
@@ -107,7 +109,7 @@ export class Pace {
   hear(reply: Reply): void {
     switch (reply.type) {
       case "started":
-        this.pausedToLook = false;
+        this.pausedToLook = this.pausedAtEnd = false;
         this.awaited = false;
         break;
       case "ready":

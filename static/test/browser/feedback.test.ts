@@ -98,7 +98,7 @@ test("the final check reopens undone work and names a broken rule until it is re
   await visit.type("etcdctl put oops 1; sleep 2; etcdctl del oops; etcdctl put mode on; cat");
   await shows("#message", "All goals are met");
   await button("Check my work").press("Space");
-  await page.locator(".moment a:focus").waitFor();
+  await page.locator(".moment button:focus", { hasText: "Start over" }).waitFor(); // the run came from a link
   assert.match(await page.locator(".moment").innerText(), /1 of 2 points, because a rule was broken/);
 });
 

@@ -31,7 +31,9 @@ export function CheckButton({ list }: { list: Checklist }) {
     const element = button.current;
     return () => {
       if (document.activeElement === element) {
-        queueMicrotask(() => document.querySelector<HTMLElement>(".moment .is-main, #message")?.focus());
+        // The result of somebody else's run has no next step.
+        const find = (selector: string) => document.querySelector<HTMLElement>(selector);
+        queueMicrotask(() => (find(".moment .is-main, #message") ?? find(".moment button"))?.focus());
       }
     };
   }, []);

@@ -379,7 +379,7 @@ export class Runs {
       this.pace.pause();
       this.view.turn(after.look);
     } else if (!after.play) {
-      this.pace.pausedToLook = true; // nobody chose this pause, so a command ends it
+      this.pace.pausedAtEnd = true;
     }
     this.replay.release().forEach((input) => this.enter(input));
     if (after.play) {
