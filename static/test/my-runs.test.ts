@@ -27,7 +27,7 @@ Object.assign(globalThis, {
 });
 const { Lab } = await import("../src/page/lab.ts");
 const { Keeper } = await import("../src/page/runs/keeper.ts");
-const { showing } = await import("../src/page/runs/list.tsx");
+const { byBeginning, showing } = await import("../src/page/runs/list.tsx");
 
 const LAB = { url: "/lab.wasm", sha256: "ab".repeat(32), bytes: 1 };
 const EXERCISE = { id: "task", sha256: "cd".repeat(32) };
@@ -327,4 +327,22 @@ test("a link is the learner's own if they made its run, or if it is a row of a l
   assert.equal(chosen({ link: trial }, []), "link");
   assert.equal(chosen({ link: attempt(3) }, []), "own link", "it has nobody's work");
   assert.equal(chosen({ link: attempt(2, "a"), measuredHere: true }, []), "link", "no layout has an exercise");
+});
+
+test("an attempt that nobody has typed into counts only if the course accepts its seed", () => {
+  const withCourseId: Visitor = { ...visitorFor("ada"), seed: 11, isAssigned: true };
+  const inWorkshop: Visitor = { ...visitorFor(""), isAssigned: true };
+  assert.equal(chosen({ link: attempt(11) }, [], withCourseId), "own link");
+  assert.equal(chosen({ link: attempt(22) }, [], withCourseId), "link");
+  assert.equal(chosen({ link: attempt(22) }, [], inWorkshop), "link");
+});
+
+test("the runs that two tabs have continued from one keep their order, whichever was saved last", () => {
+  const run = (...ticks: number[]) => {
+    const typed = ticks.map((tick): StampedInput => [tick, { type: "line", session: 1, text: "ls" }]);
+    return { id: 1, from: 0, began: 5, recording: { ...attempt(1), inputs: [ENTERED, ...typed] } };
+  };
+  const [early, late] = [run(10, 20, 90), run(10, 30)];
+  assert.deepEqual([early, late].sort(byBeginning), [early, late]);
+  assert.deepEqual([late, early].sort(byBeginning), [early, late]);
 });

@@ -16,6 +16,8 @@ export interface Visitor {
   readonly learner: string;
   /** The seed that the course ID gives the page's exercise. It identifies runs that were stored without an ID. */
   readonly seed?: number;
+  /** A course ID or a workshop gives the page's exercise its seed, and grades no attempt with another one. */
+  readonly isAssigned?: boolean;
 }
 
 /** The visitor of a page that is not part of a course, such as the sandbox. */
@@ -46,7 +48,8 @@ export function chooseRun(address: Address, visitor: Visitor, stored: readonly F
   if (link !== undefined) {
     const measured = address.measuredHere === true && link.exercise === undefined;
     // An attempt that nobody has typed into has no work to take credit for.
-    return { is: "link", own: measured || isUntouched(link) || wasMadeHere(link, visitor, stored) };
+    const isFreshStart = isUntouched(link) && (!visitor.isAssigned || link.seed === visitor.seed);
+    return { is: "link", own: measured || isFreshStart || wasMadeHere(link, visitor, stored) };
   }
   if (returning && address.tab === "") {
     return { is: "fresh" };

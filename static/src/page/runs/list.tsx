@@ -76,9 +76,11 @@ function rowsOf({ lab, keeper }: RunsHost): Row[] {
     return [...branches, run].map((one) => ({ run: one, found, received }));
   });
   const current = here.map((run): Row => ({ run, found: null, received: keeper.received.value }));
-  return [...stored, ...current].sort(
-    (a, b) => (a.run.began ?? 0) - (b.run.began ?? 0) || a.run.id - b.run.id || byInputs(a.run, b.run),
-  );
+  return [...stored, ...current].sort((a, b) => byBeginning(a.run, b.run));
+}
+
+export function byBeginning(a: Branch, b: Branch): number {
+  return (a.began ?? 0) - (b.began ?? 0) || a.id - b.id || byInputs(a, b);
 }
 
 /** Orders the runs that two tabs have continued from one, by the first input in which they differ. */
