@@ -239,3 +239,42 @@ test("less of a long run is shown nearer, and all of it again", async () => {
   await visit.page.keyboard.press("0");
   assert.deepEqual(await labels(), whole);
 });
+
+test("the timeline fits a phone before its width has been measured", async () => {
+  const page = await visit.open({ viewport: { width: 360, height: 740 } });
+  await page.addInitScript(() => {
+    ResizeObserver.prototype.observe = () => undefined;
+  });
+  await page.goto(`${site}/lab/`);
+  await track().waitFor();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360);
+});
+
+test("Why? is below the timeline's markers", async () => {
+  await killed();
+  await visit.runFor(5000);
+  const pin = visit.page.locator(".timeline-pins .why-button").first();
+  const top = await pin.evaluate((button) => button.getBoundingClientRect().top);
+  const bottoms = await visit.page
+    .locator(".timeline-mark")
+    .evaluateAll((marks) => marks.map((mark) => mark.getBoundingClientRect().bottom));
+  assert.ok(bottoms.length > 0 && Math.max(...bottoms) <= top + 0.5, `${bottoms} and ${top}`);
+});
+
+test("the bar of a run's leaders fits its card, however many elections there were", async () => {
+  const page = await visit.open();
+  await page.goto(site + lesson);
+  const widths = await page.evaluate(() => {
+    const widthOf = (elections: number, name: string): number => {
+      const bar = document.body.appendChild(document.createElement("div"));
+      bar.className = name === "" ? "reigns" : "reigns is-named";
+      bar.style.width = "280px";
+      for (let i = 0; i < elections; i++) {
+        bar.insertAdjacentHTML("beforeend", `<i>${name}</i><i class="is-gap"></i>`);
+      }
+      return bar.scrollWidth;
+    };
+    return [widthOf(8, "m1"), widthOf(200, "")];
+  });
+  assert.deepEqual(widths, [280, 280]);
+});
