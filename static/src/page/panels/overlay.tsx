@@ -98,8 +98,8 @@ function useSilence(loaded: number): boolean {
   return silentAt === loaded;
 }
 
-/** The sandbox has no text to read meanwhile. */
-const hasText = document.getElementById("text") !== null;
+/** The sandbox and On call have no text to read meanwhile. */
+const hasText = document.querySelector("#text .prose") !== null;
 
 function Progress({ title, part, detail, trouble = "" }: { title: string; part: number | null; detail: string; trouble?: string }) {
   return (
