@@ -131,7 +131,7 @@ func (y *yamlReader) checkKind(root *yaml.Node) {
 	oneStep := len(e.Spec.Steps) == 1 && e.Spec.Steps[0].ID == grader.RepairStep
 	if require(oneStep, root, "steps", "a cause has exactly one step, with the ID repair"); oneStep {
 		step := courseyaml.Field(root, "steps").Content[0]
-		for _, name := range []string{"while", "stays", "within", "points", "credit", "reboot", "lasting", "final", "holds_until", "explain"} {
+		for _, name := range []string{"while", "stays", "within", "points", "credit", "reboot", "lasting", "final", "holds_until", "explain", "fatal"} {
 			require(courseyaml.Field(step, name) == step, step, name, fmt.Sprintf("the step of a cause cannot have %s", name))
 		}
 	}

@@ -60,7 +60,7 @@ func (y *yamlReader) checkProgram(root *yaml.Node) {
 	}
 	if steps := courseyaml.Field(root, "steps"); steps.Kind == yaml.SequenceNode {
 		for _, step := range steps.Content {
-			refuse(step, unavailable, "while", "stays", "hold", "within", "final", "holds_until", "credit", "hint", "hints")
+			refuse(step, unavailable, "while", "stays", "hold", "within", "final", "holds_until", "credit", "fatal", "hint", "hints")
 		}
 	}
 }

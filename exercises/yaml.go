@@ -436,7 +436,22 @@ func (y *yamlReader) stepFields(step *grader.Step) []field {
 		{"explain", false, "An explanation in Markdown, shown after the step passes.", y.text(&step.Explain)},
 		{"credit", false,
 			"Partial credit for a step that does not pass, awarded if a condition was true while the step was active.", y.list("credit", y.credit(&step.Credit))},
+		{"fatal", false,
+			"Ends the attempt if a condition becomes true while the step is active. Use it if the step can never be met again.",
+			y.fatal(&step.Fatal)},
 	}
+}
+
+func (y *yamlReader) fatal(into **grader.Never) value {
+	var rule grader.Never
+	fields := []field{
+		{"when", true, "The condition. It counts the same requests as until.", y.condition(&rule.When, false)},
+		{"say", true, "The message shown to the learner.", y.text(&rule.Say)},
+	}
+	return value{fieldsForm(fields), func(n *yaml.Node) {
+		y.fields(n, "fatal", fields)
+		*into = &rule
+	}}
 }
 
 func (y *yamlReader) credit(into *[]grader.Credit) value {

@@ -141,6 +141,37 @@ func TestFatalNeverBeforeTheFinalCheck(t *testing.T) {
 	r.expect(false, 1, "b")
 }
 
+func TestFatalRuleOfAStep(t *testing.T) {
+	for _, test := range []struct {
+		name     string
+		step     int
+		commands []string // the third breaks the rule
+		ends     bool
+	}{
+		{"while the step is active", 0, []string{"x", "y", "z"}, true},
+		{"after the step has passed", 0, []string{"a", "y", "z"}, false},
+		{"before the step's turn", 1, []string{"x", "y", "z"}, false},
+		{"when the step's turn comes", 1, []string{"x", "y", "z", "a", "x"}, true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			r := newOutcomeRun(t, func(s *Spec) { s.Steps[test.step].Fatal = &Never{When: "ran.ok > 2", Say: "No."} })
+			for _, flag := range test.commands {
+				r.set(flag, true)
+			}
+			if r.Done() != test.ends || r.Verdict().Passed {
+				t.Errorf("got %+v, want ended %t", r.Verdict(), test.ends)
+			}
+		})
+	}
+}
+
+func TestSealDropsTheFatalRuleOfAStep(t *testing.T) {
+	spec := &Spec{Steps: []Step{{Fatal: &Never{When: "True"}}}}
+	if spec.Seal("x").Steps[0].Fatal != nil || spec.Steps[0].Fatal == nil {
+		t.Error("only the sealed copy must lose the rule")
+	}
+}
+
 func TestFinalCheckWaitsForARunningCommandButNotForever(t *testing.T) {
 	r := newOutcomeRun(t, nil)
 	r.Observe(&event.Event{T: r.now, Type: event.Command, Session: 1})

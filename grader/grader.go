@@ -118,6 +118,7 @@ type credit struct {
 type never struct {
 	*Never
 	when *condition.Condition
+	step *step // of a [Step.Fatal] rule; nil if the rule always applies
 	is   bool
 	// excused: it became true because the lab restarted something, and is ignored until it is false again.
 	excused bool
@@ -182,18 +183,32 @@ func (g *Grader) compile() error {
 		}
 	}
 	for i := range g.spec.Never {
-		n := &g.spec.Never[i]
-		when, err := compileAt(n.When, g.spec.ID, fmt.Sprintf("never %d", i+1))
-		if err != nil {
+		if err := g.compileNever(&g.spec.Never[i], nil, fmt.Sprintf("never %d", i+1)); err != nil {
 			return err
 		}
-		g.nevers = append(g.nevers, &never{Never: n, when: when})
-		g.timed = g.timed || when.Timed()
+	}
+	for _, s := range g.steps {
+		if s.Fatal == nil {
+			continue
+		}
+		if err := g.compileNever(s.Fatal, s, "step "+s.ID+", fatal"); err != nil {
+			return err
+		}
 	}
 	if g.spec.Incident != nil {
 		return g.compileIncident()
 	}
 	return g.compileProof()
+}
+
+func (g *Grader) compileNever(n *Never, s *step, what string) error {
+	when, err := compileAt(n.When, g.spec.ID, what)
+	if err != nil {
+		return err
+	}
+	g.nevers = append(g.nevers, &never{Never: n, when: when, step: s})
+	g.timed = g.timed || when.Timed()
+	return nil
 }
 
 func (g *Grader) compileCredit(s *step) error {
@@ -397,7 +412,7 @@ func (g *Grader) reopen(now int64) {
 
 func (g *Grader) judgeNevers() (blocked bool) {
 	for _, n := range g.nevers {
-		is, _ := n.when.Holds(g.model)
+		is := g.isBroken(n)
 		was := n.is
 		n.excused = is && (n.excused || !was && g.isExcusing())
 		is = is && !n.excused
@@ -407,6 +422,22 @@ func (g *Grader) judgeNevers() (blocked bool) {
 		blocked = blocked || is
 	}
 	return blocked
+}
+
+// isBroken evaluates a rule. That of a step counts requests as the step does. Otherwise a request from before the
+// step's turn would end an attempt that can still pass.
+func (g *Grader) isBroken(n *never) bool {
+	if s := n.step; s != nil {
+		open := s.state == Active || s.state == Holding
+		waitsForWhile := s.while != nil && s.whileMicros == 0
+		if !open || waitsForWhile {
+			return false
+		}
+		g.model.Since(s.since())
+		defer g.model.Since(0)
+	}
+	is, _ := n.when.Holds(g.model)
+	return is
 }
 
 func (g *Grader) violate(n *never) {
@@ -421,7 +452,7 @@ func (g *Grader) violate(n *never) {
 	g.say(event.Event{Type: event.Violation, Text: v.Text, Step: v.Step, Expected: "never: " + n.when.Source(), Seen: v.Seen, Points: n.Costs})
 	if n.Fatal && g.incident != nil {
 		g.endIncident(n.Say)
-	} else if n.Fatal {
+	} else if n.Fatal || n.step != nil {
 		g.giveUp()
 	}
 }

@@ -44,11 +44,13 @@ type breach struct {
 }
 
 // Seal returns the spec of an exercise as a task of a sealed exam, under another ID. It has no hints or explanations.
+// It has no [Step.Fatal] rules either: such a step already loses its points, and a deduction would charge it twice.
 func (s *Spec) Seal(id string) *Spec {
 	sealed := *s
 	sealed.ID, sealed.Exam, sealed.Sealed, sealed.Par, sealed.Steps = id, true, true, Par{}, slices.Clone(s.Steps)
 	for i := range sealed.Steps {
 		sealed.Steps[i].Hints, sealed.Steps[i].Explain = nil, ""
+		sealed.Steps[i].Fatal = nil
 	}
 	return &sealed
 }

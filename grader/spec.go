@@ -95,6 +95,9 @@ type Step struct {
 	Explain string `json:"explain,omitempty"`
 	// Credit is what a step is worth that is not passed; at most its points.
 	Credit []Credit `json:"credit,omitempty"`
+	// Fatal is a rule that applies only while the step is open, and counts the same requests as Until. It ends the
+	// attempt, so it must be true only if the step can never be met again.
+	Fatal *Never `json:"fatal,omitempty"`
 }
 
 // Credit is earned once its condition was seen while its step was in progress,
