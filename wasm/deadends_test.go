@@ -22,6 +22,9 @@ func TestAttemptsThatCannotPassEnd(t *testing.T) {
 		{"tune-the-timeouts/killed-for-the-rollout", "for a second"},
 		{"tls-expired/restart-everything", "was restarted"},
 		{"unknown-write/deleted-and-paid-again", "paid twice"},
+		{"tune-the-timeouts/killed-last", "for a second"},
+		{"old-snapshot/every-number", "more than twice"},
+		{"three-leaders-in-a-row/all-at-once", "Too many members are down"},
 	} {
 		t.Run(test.attempt, func(t *testing.T) {
 			e, script := wrongAttempt(all, test.attempt)

@@ -53,6 +53,9 @@ steps:
     until: >
       str(committed("/lost/orders")).strip() == "2" and version("/lost/orders") <= 2 and (count([r.done for r in
       asked("put", "/lost/orders")]) <= 2 or unmet("the answer was written more than twice"))
+    fatal:
+      when: count([r.done for r in asked("put", "/lost/orders")]) > 2
+      say: You wrote the answer more than twice, but may correct it only once. Start over.
     hold: 3s
     points: 2
     hints:

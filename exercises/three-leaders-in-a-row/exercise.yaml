@@ -52,10 +52,16 @@ never:
       any([m.starts > 0 or fault("resume", m) for m in members])
     say: You brought a member back before writing all three keys. Start over.
     fatal: true
+  # Until it steps down, a leader can still commit a write that is in flight.
   - when: >
       (committed("two") == None or term_of("three") <= term_of("two")) and
-      quorum_lost and not any([m.starts > 0 for m in members])
-    say: Fewer than four members are connected, so no leader can be elected. Heal the network or start over.
+      count([m.up for m in voters]) < quorum and not leaders
+    say: Too many members are down to elect a leader, and you may not bring one back. Start over.
+    fatal: true
+  - when: >
+      (committed("two") == None or term_of("three") <= term_of("two")) and
+      quorum_lost and count([m.up for m in voters]) >= quorum and not any([m.starts > 0 for m in members])
+    say: Fewer than four members are connected, so no leader can be elected. Heal the network.
     costs: 1
 
 par: {commands: 9, unavailable: 10s}

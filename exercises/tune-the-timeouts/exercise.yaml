@@ -15,11 +15,14 @@ steps:
   - id: rolled-out
     title: Run all three members with the same new election timeout
     until: >
-      (unavailable < 1 or unmet("the cluster has been without a leader for a second, so you must start over")) and
+      (unavailable < 1 or unmet("the cluster has been without a leader for a second")) and
       all([m.election_ms != 1000 or unmet(m.name + " still has the default election timeout") for m in members]) and
       (all([m.election_ms == members[0].election_ms for m in members]) or unmet("the members have different election timeouts")) and
       leader and all([m.healthy and m.leader == leader for m in members])
     final: false
+    fatal:
+      when: unavailable >= 1
+      say: The cluster had no leader for a second during the rollout. Start over, and stop each member gracefully.
     hints:
       - The timeout must be longer than the stall and its margin. A failover takes up to two timeouts, plus two round trips for the election.
       - Wait until `etcdctl endpoint health` succeeds, run `lab stop m1` and `lab start m1 --election-timeout=MILLISECONDS`, and repeat for m2 and m3.
@@ -80,10 +83,6 @@ never:
     fatal: true
   - when: fault("timeouts") > 0
     say: A real etcd cannot change its timeout while it runs. Start over, and use the flag.
-    fatal: true
-  - when: >
-      unavailable >= 1 and not called("MemberRemove") and any([m.starts == 0 and m in members for m in [m1, m2, m3]])
-    say: The cluster had no leader for a second during the rollout. Start over, and stop each member gracefully.
     fatal: true
 
 par: {commands: 10}
