@@ -25,6 +25,10 @@ func TestAttemptsThatCannotPassEnd(t *testing.T) {
 		{"tune-the-timeouts/killed-last", "for a second"},
 		{"old-snapshot/every-number", "more than twice"},
 		{"three-leaders-in-a-row/all-at-once", "Too many members are down"},
+		{"runbook-roll/leader-without-handing-over", "half a second"},
+		{"runbook-slow/leader-killed", "half a second"},
+		{"runbook-restore/no-copy", "before you saved"},
+		{"runbook-restore/restored-unverified", "before you verified"},
 	} {
 		t.Run(test.attempt, func(t *testing.T) {
 			e, script := wrongAttempt(all, test.attempt)

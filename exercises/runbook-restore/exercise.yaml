@@ -68,6 +68,15 @@ steps:
       - After `lab start all`, wait for an election. Retry `etcdctl endpoint health` until it succeeds.
 
 never:
+  - when: any([m.changed_at and not before(first_saved_at, m.changed_at) for m in machines])
+    say: A member was started, wiped or restored before you saved a snapshot of the survivor.
+    fatal: true
+  # A restore counts as a verification, but not if it is the change itself.
+  - when: >
+      first_saved_at and any([m.changed_at and not before(first_verified_at, m.changed_at) or
+      m.changed_at == first_verified_at and restored(m) and restored(m).at == m.changed_at for m in machines])
+    say: A member was started, wiped or restored before you verified the snapshot.
+    fatal: true
   - when: all([m.wiped for m in machines])
     say: >-
       The last data directory was wiped before anything was restored. A corrupt snapshot would have meant total data

@@ -37,6 +37,9 @@ never:
   - when: quorum_lost
     say: Two members were down or still starting at the same time.
     fatal: true
+  - when: unavailable >= 0.5
+    say: The cluster has had no leader for half a second in total. Do not kill the leader.
+    fatal: true
 
 par: {commands: 40, unavailable: 500ms}
 

@@ -71,6 +71,9 @@ never:
   - when: quorum_lost
     say: The cluster lost quorum. Keep the two healthy members running.
     fatal: true
+  - when: unavailable >= 0.5
+    say: The cluster has had no leader for half a second in total. Transfer leadership before you remove the leader.
+    fatal: true
 
 par: {commands: 16, unavailable: 300ms}
 

@@ -44,7 +44,9 @@ func (m *Model) observeFile(e *event.Event) {
 	p := absolute(e.Path)
 	switch e.What {
 	case "saved":
-		m.files.firstSavedMicros = cmp.Or(m.files.firstSavedMicros, e.T, 1)
+		if m.ready { // a backup that the setup provides is not the learner's
+			m.files.firstSavedMicros = cmp.Or(m.files.firstSavedMicros, e.T, 1)
+		}
 		m.saveFile(p, e)
 	case "verified":
 		m.files.firstVerifiedMicros = cmp.Or(m.files.firstVerifiedMicros, e.T, 1)

@@ -94,7 +94,8 @@ var names = sync.OnceValue(func() map[string]name {
 		"split_votes": {doc: "the terms since the first prompt that had two or more candidates and no winner", of: splitVotes},
 		"restores": {doc: "the number of snapshot restores, even if their files are gone; those of the setup count",
 			of: func(m *Model) starlark.Value { return starlark.MakeInt64(m.files.restores) }},
-		"first_saved_at": {doc: "when the first snapshot was saved, even if its file is gone, in simulated seconds, or None",
+		"first_saved_at": {doc: "when a snapshot was first saved since the first prompt, even if its file is gone, in " +
+			"simulated seconds, or None",
 			of: func(m *Model) starlark.Value { return moment(m.files.firstSavedMicros) }},
 		"first_verified_at": {doc: "when a snapshot was first verified or restored, even if its file is gone, in " +
 			"simulated seconds, or None",

@@ -1,0 +1,4 @@
+# stops at: named
+# Starts by killing the leader, so the others wait for an election timeout.
+lab kill leader
+sleep 10
