@@ -52,7 +52,7 @@ never:
   - when: missing("/registry/") or count([create(k) <= first.revision for k in keys("/registry/")]) < 141
     say: >-
       A key under /registry was deleted or changed, which on a real cluster damages a Kubernetes object. If you changed
-      it, write its value back. If you deleted it, start over.
+      it, write its value back. If you deleted it and have no backup, start over.
     costs: 2
   - when: len(keys("/registry/")) > 141
     say: A key was added under /registry. Only kube-apiserver should write there. Delete the key.

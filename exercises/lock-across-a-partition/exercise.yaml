@@ -57,7 +57,7 @@ steps:
     points: 3
     hints:
       - Run `lab heal` and wait. The first worker writes 40 seconds after it starts.
-      - If the first worker exited before you healed the network, start over.
+      - If the first worker exited before you healed the network, repeat all four steps in this cluster.
     explain: >
       The first worker's transaction checked whether its lock key still existed. It did not, so nothing was written.
       Such a check is called fencing. Without it, the lock would not protect the result.

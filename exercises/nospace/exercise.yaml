@@ -51,7 +51,9 @@ steps:
 never:
   # The default rules reject a re-created key, so this one stays broken too.
   - when: missing("load/") or count([create(k) <= first.revision for k in keys("load/")]) < 150
-    say: A key under `load/` was deleted or changed. If you changed it, write its value back. If you deleted it, start over.
+    say: >-
+      A key under `load/` was deleted or changed. If you changed it, write its value back. If you deleted it and have no
+      backup, start over.
     costs: 1
 
 par: {commands: 5, unavailable: 1s}

@@ -64,7 +64,7 @@ steps:
 
 never:
   - when: create("/registry/configmaps/shop/stock") == 0 or create("/registry/configmaps/shop/stock") > first.revision
-    say: The ConfigMap shop/stock was deleted, but its latest version must be preserved. Start over.
+    say: The ConfigMap shop/stock was deleted, but its latest version must be preserved. Restore it from a backup, or start over.
     costs: 1
 
 par: {commands: 8}
