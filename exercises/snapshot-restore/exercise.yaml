@@ -56,7 +56,7 @@ steps:
     until: >
       (not any([m.up and not restored(m) for m in [m1, m2, m3]]) or
       unmet("a member is running without the snapshot's data. Run `lab stop all` and `lab wipe all`, and restore before you start them"))
-      and (all([m.wiped or restored(m) for m in [m1, m2, m3]]) or
+      and (all([m.wiped or restored(m) or m.starts == 0 for m in [m1, m2, m3]]) or
       unmet("a member has data that is not from the snapshot. Run `lab wipe all`, and restore each member"))
       and all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
       and (all([restored(m).size == 3 for m in [m1, m2, m3]]) or

@@ -226,6 +226,9 @@ func (m *Model) observeDisk(e *event.Event) {
 	if e.Wiped {
 		m.wipe(mb)
 	}
+	if e.What == "refilled" {
+		mb.empty = false
+	}
 }
 
 // wipe forgets what stood on a disk; when the last copy goes, so does all that

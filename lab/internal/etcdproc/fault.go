@@ -198,9 +198,26 @@ func (rt *Runtime) refilled(n *Node) bool {
 	return err == nil && n.emptied.Swap(false)
 }
 
+// emitRefilled reports new data before the member starts on it. Otherwise, wiping the other members would look like
+// the loss of the last copy.
+func (rt *Runtime) emitRefilled(n *Node) {
+	e := diskEvent(n)
+	e.What = "refilled"
+	rt.Emit(e)
+	if dir := rt.dirAt(n.dataDir); dir != nil {
+		rt.tellRestored(n, dir)
+	}
+}
+
 func (rt *Runtime) emitDisk(n *Node, wiped bool) {
+	e := diskEvent(n)
+	e.Wiped = wiped
+	rt.Emit(e)
+}
+
+func diskEvent(n *Node) event.Event {
 	fsync, full := n.Machine.Disk.State()
-	rt.Emit(event.Event{Type: event.Disk, Member: n.name, FsyncMicros: fsync.Microseconds(), Full: full, Corrupt: n.corrupt, Wiped: wiped})
+	return event.Event{Type: event.Disk, Member: n.name, FsyncMicros: fsync.Microseconds(), Full: full, Corrupt: n.corrupt}
 }
 
 // SetFsync changes the time of a member's fsync; 0 is the default.
@@ -218,7 +235,9 @@ func (rt *Runtime) SetFsync(name string, d time.Duration) error {
 func (rt *Runtime) SyncDisks() {
 	for _, n := range rt.Nodes() {
 		changed := n.Machine.SyncDisk()
-		if rt.refilled(n) || changed {
+		if rt.refilled(n) {
+			rt.emitRefilled(n)
+		} else if changed {
 			rt.emitDisk(n, false)
 		}
 	}

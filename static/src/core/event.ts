@@ -338,6 +338,7 @@ export interface DiskEvent extends Base<"disk"> {
   readonly full?: boolean;
   readonly corrupt?: boolean;
   readonly wiped?: boolean;
+  readonly what?: "refilled";
 }
 
 export interface FirewallEvent extends Base<"firewall"> {
