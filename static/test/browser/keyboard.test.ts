@@ -42,3 +42,20 @@ test("to the terminal with the second key, or from anywhere and back; ? shows al
   await page.keyboard.press("Control+Backquote");
   assert.match(await focused(), /xterm-helper-textarea/);
 });
+
+test("Tab reaches a prediction's skip link, and the blocks that it reveals", async () => {
+  const page = await visit.open();
+  await page.goto(`${site}/lessons/leader-and-followers/`);
+  const hidden = page.locator(".answer.is-bound:has(.run-button)").first();
+  const tabTo = async (target: ReturnType<typeof page.locator>): Promise<void> => {
+    for (let i = 0; i < 15 && !(await target.evaluate((one) => one === document.activeElement)); i++) {
+      await page.keyboard.press("Tab");
+    }
+    assert.ok(await target.evaluate((one) => one === document.activeElement));
+  };
+  await hidden.locator("xpath=preceding-sibling::*[1]").locator(".run-button:enabled").focus();
+  await tabTo(hidden.locator("summary").first());
+  await page.keyboard.press("Enter");
+  assert.ok(await hidden.evaluate((answer) => answer.contains(document.activeElement)));
+  await tabTo(hidden.locator(".run-button").first());
+});

@@ -214,12 +214,16 @@ class PredictionBlock {
 
   /** Whoever asks for the answer reads on. */
   private bindSkipping(): void {
-    const summary = this.told?.querySelector("summary");
+    const { told } = this;
+    if (told === null) {
+      return;
+    }
+    const summary = told.querySelector("summary");
     summary?.replaceChildren(strings.predictSkip);
     summary?.addEventListener("click", (event) => {
       event.preventDefault();
       this.readOn();
-      this.told?.focus(); // for the line that was clicked is gone
+      focusContent(told); // for the line that was clicked is gone
     });
   }
 
@@ -252,15 +256,25 @@ function wordsOf(choice: HTMLElement | undefined): string {
   return choice?.querySelector(".choice-label")?.textContent?.trim() ?? "";
 }
 
-/** answerBehind is the folded part that follows an element, made ready to take the focus. */
+/** answerBehind is the folded part that follows an element. */
 function answerBehind(element: HTMLElement): HTMLDetailsElement | null {
   const next = element.nextElementSibling;
   if (!(next instanceof HTMLDetailsElement) || !next.classList.contains("answer")) {
     return null;
   }
   next.classList.add("is-bound");
-  next.tabIndex = -1;
   return next;
+}
+
+/** Focuses the start of an open part. A `tabindex` on `<details>` itself would make Tab skip all of its content. */
+function focusContent(details: HTMLDetailsElement): void {
+  const first = details.querySelector<HTMLElement>(":scope > summary + *");
+  if (first instanceof HTMLDetailsElement) {
+    first.querySelector("summary")?.focus();
+  } else if (first !== null) {
+    first.setAttribute("tabindex", first.getAttribute("tabindex") ?? "-1");
+    first.focus();
+  }
 }
 
 /** choosable puts a radio button in front of what a choice says. */
