@@ -51,6 +51,23 @@ test("a stroke round a member cuts it off, says so in the terminal, and is undon
   await visit.until("one side", async () => (await sides()) === "");
 });
 
+test("a finger cuts links as a mouse does", async () => {
+  const page = await visit.open({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
+  await page.goto(`${site}/lab/?members=3`);
+  await page.locator('#stage [data-role="leader"]').waitFor();
+  const [top, right] = [await place("m1"), await place("m2")];
+  const y = (top.y + right.y) / 2;
+  const devTools = await visit.context.newCDPSession(page);
+  for (let x = 20; x <= 370; x += 25) {
+    await devTools.send("Input.dispatchTouchEvent", {
+      type: x === 20 ? "touchStart" : "touchMove",
+      touchPoints: [{ x, y }],
+    });
+  }
+  await devTools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
+  await visit.until("two sides", async () => (await sides()) === "m1 | m2 m3");
+});
+
 test("a box with Shift sets its members apart; they stand together on a ground of their own", async () => {
   await lab(5);
   const [a, b] = [await place("m2"), await place("m3")];
