@@ -33,16 +33,15 @@ export function bindRunButtons(run: (text: string, figure: HTMLElement) => void)
   }
 }
 
-/** bindReading notes when a lesson has been read to its end. */
-export function bindReading(end: Element | null, read: () => void): void {
-  if (end === null) {
-    return;
-  }
+/** bindReading notes when a lesson has been read to its end: its exercises or its last links come into view. */
+export function bindReading(read: () => void): void {
   const observer = new IntersectionObserver((entries) => {
     if (entries.some((entry) => entry.isIntersecting)) {
       observer.disconnect();
       read();
     }
   });
-  observer.observe(end);
+  for (const end of document.querySelectorAll("#practice, #lesson-end")) {
+    observer.observe(end);
+  }
 }

@@ -41,7 +41,7 @@ test("two tabs show the same progress, and neither overwrites what the other wro
   await map.locator('[data-lesson="leader-and-followers"].is-begun').waitFor({ state: "attached" });
 
   // Scrolling is not enough for a lesson to be done.
-  await reader.locator("#lesson-end").scrollIntoViewIfNeeded();
+  await reader.locator(".practice-card").first().evaluate((card) => card.scrollIntoView({ block: "end" }));
   await map.locator("#lesson-leader-and-followers").getByText("read", { exact: true }).waitFor({ state: "attached" });
   assert.equal((await kept(reader))?.lessons["leader-and-followers"], "opened");
   const remaining = reader.getByText("To complete this lesson");

@@ -17,7 +17,7 @@ export function bindLessonProgress(lesson: string, hasLab: boolean): void {
 
   keepLesson(lesson, "opened");
   tellWorkshop(lesson, "opened");
-  bindReading(end, () => (hasPractice ? keepActivity(lesson, "end") : keepLesson(lesson, "read")));
+  bindReading(() => (hasPractice ? keepActivity(lesson, "end") : keepLesson(lesson, "read")));
   let told = false;
   onWrite(() => {
     if (!told && isDone()) {
