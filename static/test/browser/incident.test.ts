@@ -99,6 +99,12 @@ test("an incident hides its cause until it is repaired, survives a reload, and h
   await button("Put this incident aside").click();
   await page.getByRole("button", { name: /^Continue incident \d+$/ }).waitFor();
   await isAccessible(page, "start with an open incident");
+  assert.equal(await page.evaluate(() => document.activeElement?.id), "text");
+  const open = await page.getByRole("button", { name: /^Continue incident/ }).innerText();
+  await page.locator("input[name=number]").fill(open.replace(/\D/g, ""));
+  await button("Open").click();
+  await page.getByText("Find out which members respond").waitFor(); // it is continued, and not started again
+  await button("Put this incident aside").click();
   await page.getByRole("button", { name: /^Continue incident/ }).click();
   await page.getByText("Find out which members respond").waitFor();
   await page.getByLabel("Cause", { exact: true }).selectOption(CAUSE);

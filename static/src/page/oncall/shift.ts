@@ -167,13 +167,25 @@ export class Shift {
     return { ...incidentOf(level, given.seed, { solution: "", ...given }), lab: given.lab };
   }
 
-  open(number: string): Promise<void> {
+  /** Continues the learner's open incident with this number, or else starts it. */
+  async open(number: string): Promise<void> {
+    const isAsked = ({ kept }: Found): boolean => !kept.received && kept.run.recording.seed === parseNumber(number);
+    const unfinished = this.saved.find((found) => isAsked(found) && !hasEnded(found));
+    if (unfinished === undefined) {
+      await this.startNumber(number);
+    } else {
+      this.problem.value = "";
+      this.resume(unfinished);
+    }
+  }
+
+  private startNumber(number: string): Promise<void> {
     return this.load(async () => this.start(await this.catalog.byNumber(number)));
   }
 
   async repeat(number: number): Promise<void> {
     if (this.workshop === null) {
-      await this.open(String(number));
+      await this.startNumber(String(number));
     } else if (await ask({ title: text.againTitle, text: text.againText, yes: text.againYes })) {
       await this.pageMe();
     }
@@ -201,6 +213,7 @@ export class Shift {
     this.bench.keeper.save();
     this.onDuty.value = false;
     history.replaceState(null, "", location.pathname);
+    document.getElementById("text")?.focus(); // the button that had the focus is about to go
   }
 
   async openHint(): Promise<void> {
