@@ -3,8 +3,11 @@
 package main
 
 import (
+	"slices"
 	"strings"
 	"testing"
+
+	"quorumlab/grader"
 )
 
 // An attempt that only a new start can help must end. Otherwise its goal reads "Not met yet" forever.
@@ -29,6 +32,10 @@ func TestAttemptsThatCannotPassEnd(t *testing.T) {
 		{"runbook-slow/leader-killed", "half a second"},
 		{"runbook-restore/no-copy", "before you saved"},
 		{"runbook-restore/restored-unverified", "before you verified"},
+		{"kill-the-leader/wipe-two", "disk was wiped"},
+		{"kill-the-leader/in-a-new-cluster", "disk was wiped"},
+		{"kill-the-leader/remove-a-follower", "added or removed"},
+		{"kill-the-leader/add-a-member", "added or removed"},
 	} {
 		t.Run(test.attempt, func(t *testing.T) {
 			e, script := wrongAttempt(all, test.attempt)
@@ -36,8 +43,8 @@ func TestAttemptsThatCannotPassEnd(t *testing.T) {
 			if !verdict.Complete || verdict.Passed {
 				t.Fatalf("the attempt has not failed, and is at the step %q", verdict.StopsAt())
 			}
-			if len(verdict.Violations) == 0 || !strings.Contains(verdict.Violations[0].Text, test.reason) {
-				t.Errorf("violations: %+v, want %q in the first", verdict.Violations, test.reason)
+			if !slices.ContainsFunc(verdict.Violations, func(v grader.Violation) bool { return strings.Contains(v.Text, test.reason) }) {
+				t.Errorf("violations: %+v, want %q in one", verdict.Violations, test.reason)
 			}
 		})
 	}

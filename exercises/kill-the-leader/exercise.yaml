@@ -14,7 +14,8 @@ steps:
     title: Take the leader down
     until: >
       fallen and not up(fallen) if survivors or not fallen and all([up(m) for m in members]) else
-      unmet("the leader must go down while both followers run. Run `lab start all` if a member is down, and take the leader down")
+      unmet("the leader must go down while both followers run. Run `lab start all` if a member is down, and take the leader down") if fallen else
+      unmet("you took down a follower, not the leader. Run `lab start all`, or `lab resume all` after a pause, and take the leader down")
     hints:
       - "`lab status` shows each member's role. In the diagram, the leader is the hexagon."
       - "`lab kill m2` kills m2, and `lab kill leader` kills the current leader."
@@ -48,8 +49,14 @@ steps:
 never:
   - when: quorum_lost
     say: >-
-      The cluster has lost its quorum, which is two connected members. Run `lab start all`. After a pause, use
-      `lab resume all`, and after a partition, `lab heal`.
+      The cluster has lost its quorum of two connected members. Run `lab start all`, or `lab resume all` after a pause,
+      or `lab heal` after a partition.
+  - when: any([wiped(m) for m in machines])
+    say: A member's disk was wiped, which the task forbids. Start over, and only kill, stop or pause the leader.
+    fatal: true
+  - when: len(members) != 3
+    say: A member was added or removed, which the task forbids. Start over, and only kill, stop or pause the leader.
+    fatal: true
 
 par: {commands: 3, unavailable: 4s}
 
