@@ -36,6 +36,9 @@ func TestAttemptsThatCannotPassEnd(t *testing.T) {
 		{"kill-the-leader/in-a-new-cluster", "disk was wiped"},
 		{"kill-the-leader/remove-a-follower", "added or removed"},
 		{"kill-the-leader/add-a-member", "added or removed"},
+		{"put-and-get/in-a-new-cluster", "Every disk was wiped"},
+		{"compare-and-swap/in-a-new-cluster", "Every disk was wiped"},
+		{"stale-read/in-a-new-cluster", "Every disk was wiped"},
 	} {
 		t.Run(test.attempt, func(t *testing.T) {
 			e, script := wrongAttempt(all, test.attempt)

@@ -43,6 +43,11 @@ steps:
     explain: >
       `FAILURE` is not an error. A `get` in the failure branch can tell Bert who owns the item.
 
+never:
+  - when: all([m.wiped for m in machines])
+    say: Every disk was wiped, which the task forbids. Start over.
+    fatal: true
+
 par: {commands: 2}
 
 explain: >

@@ -51,6 +51,11 @@ steps:
     explain: >
       Like any other change, a deletion increases the store's revision by one.
 
+never:
+  - when: all([m.wiped for m in machines])
+    say: Every disk was wiped, which the task forbids. Start over.
+    fatal: true
+
 par: {commands: 4}
 
 explain: >

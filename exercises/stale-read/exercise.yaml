@@ -56,6 +56,11 @@ steps:
     hints:
       - Run `lab heal`, and wait a few seconds.
 
+never:
+  - when: all([m.wiped for m in machines])
+    say: Every disk was wiped, which the task forbids. Start over.
+    fatal: true
+
 par: {commands: 5, unavailable: 4s}
 
 explain: >
