@@ -9,7 +9,10 @@ start: etcdctl put name John
 steps:
   - id: split
     title: Partition the members into two groups of three
-    until: "[len(g) for g in groups()] == [3, 3]"
+    until: >
+      len(groups()) > 1 and ([len(g) for g in groups()] == [3, 3] or
+      unmet("the members form " + str(len(groups())) + " groups, and the largest has " + str(len(groups()[0])) +
+      " members. Run `lab partition` again, with two groups of three"))
     final: false
     hints:
       - Keep all six members running, and partition the network between them.
