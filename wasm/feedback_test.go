@@ -63,7 +63,9 @@ func TestFeedbackNamesTheUnmetClause(t *testing.T) {
 		{"kill-the-leader/hand-over", "the two followers did not take over", false},
 		{"kill-the-leader/kill-all", "the leader must go down while both followers run", false},
 		{"kill-the-leader/follower-first", "did not take over within 10 seconds. Run `lab start all`", true},
-		{"snapshot-restore/three-separate-clusters", "was not restored as one of three members", false},
+		{"snapshot-restore/three-separate-clusters", "m1 was restored as a cluster of 1, not 3", false},
+		{"snapshot-restore/only-data-dir", "m1 was restored as a cluster of 1, not 3. Wipe it", false},
+		{"snapshot-restore/no-data-dir", "a directory that no member uses. Restore m1 with `--data-dir m1.etcd`", false},
 		{"split-six/wrote-after-healing", "Now the two groups of three are gone. Partition the network again", false},
 		{"kill-the-leader/kill-a-follower", "you took down a follower, not the leader. Run `lab start all`", false},
 		{"kill-the-leader/pause-a-follower", "`lab resume all` after a pause", false},
@@ -146,6 +148,13 @@ func TestARestoreSaysToStopMembersThatStartedEmpty(t *testing.T) {
 	_, restore, _ := strings.Cut(e.Solution, "lab wipe all\n")
 	if verdict := verdictOf(t, executor, e, early+"lab stop all; lab wipe all\n"+restore); !verdict.Passed {
 		t.Errorf("following the advice stops at %q", verdict.StopsAt())
+	}
+}
+
+func TestARestoreThatWasWipedIsNotCalledUnused(t *testing.T) {
+	e, script := wrongAttempt(builtInExercises(t), "snapshot-restore/only-data-dir")
+	if step := stoppedStep(t, native(t), e, script+"lab wipe m1"); strings.Contains(step.Seen, "no member uses") {
+		t.Errorf("the feedback is %q", step.Seen)
 	}
 }
 

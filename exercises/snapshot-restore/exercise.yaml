@@ -53,16 +53,22 @@ steps:
 
   - id: restored
     title: Restore the data directory of every member from the snapshot
+    # Each wipe after a member's first may have removed a restore. Any further restore went elsewhere, perhaps as a trial.
     until: >
       (not any([m.up and not restored(m) for m in [m1, m2, m3]]) or
       unmet("a member is running without the snapshot's data. Run `lab stop all` and `lab wipe all`, and restore before you start them"))
       and (all([m.wiped or restored(m) or m.starts == 0 for m in [m1, m2, m3]]) or
       unmet("a member has data that is not from the snapshot. Run `lab wipe all`, and restore each member"))
-      and all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
-      and (all([restored(m).size == 3 for m in [m1, m2, m3]]) or
-      unmet("a member was not restored as one of three members. Stop and wipe all, and restore each with its name, peer URL and the full `--initial-cluster`"))
-      and (all([restored(a).peer_url != restored(b).peer_url for a, b in [(m1, m2), (m1, m3), (m2, m3)]]) or
+      and (all([restored(m).size == 3 for m in [m1, m2, m3] if restored(m)]) or
+      unmet([m.name + " was restored as a cluster of " + str(restored(m).size) for m in [m1, m2, m3] if restored(m) and restored(m).size != 3][0] +
+      ", not 3. Wipe it, and restore it with its name, its peer URL and the full `--initial-cluster`"))
+      and (all([restored(a).peer_url != restored(b).peer_url for a, b in [(m1, m2), (m1, m3), (m2, m3)] if restored(a) and restored(b)]) or
       unmet("two members were restored with the same peer URL. Stop and wipe them, and restore each with its own"))
+      and (all([restored(m) for m in [m1, m2, m3]]) or
+      restores <= count([restored(m) for m in [m1, m2, m3]]) + wiped(m1) + wiped(m2) + wiped(m3) - 3 or
+      unmet(["an earlier restore went to a directory that no member uses. Restore " + m.name + " with `--data-dir " + m.name +
+      ".etcd`, its name, its peer URL and `--initial-cluster`" for m in [m1, m2, m3] if not restored(m)][0]))
+      and all([restored(m) and restored(m).rev >= first.revision for m in [m1, m2, m3]])
     points: 3
     hints:
       - >-
