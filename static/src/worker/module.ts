@@ -47,9 +47,19 @@ function checkPolicy(): void {
   }
 }
 
-function compile({ body, encoding }: Download, progress: Progress, patience?: Patience): Promise<WebAssembly.Module> {
+/**
+ * Firefox freezes a page that the learner leaves, and a compilation that is waiting for bytes there blocks those of all
+ * later pages. A page that holds a lock is discarded instead. Plain HTTP has no locks, so there the bytes come first.
+ */
+async function compile({ body, encoding }: Download, progress: Progress, patience?: Patience): Promise<WebAssembly.Module> {
   const counted = body.pipeThrough(counter((loaded) => progress(loaded, encoding), patience));
-  return WebAssembly.compileStreaming(new Response(counted, { headers: { "Content-Type": "application/wasm" } }));
+  const response = new Response(counted, { headers: { "Content-Type": "application/wasm" } });
+  if (navigator.locks === undefined) {
+    return WebAssembly.compile(await response.arrayBuffer());
+  }
+  const module = WebAssembly.compileStreaming(response);
+  navigator.locks.request("quorumlab.compiling", { mode: "shared" }, () => module).catch(() => undefined);
+  return module;
 }
 
 async function fetchModule(lab: LabSource, progress: Progress): Promise<WebAssembly.Module> {

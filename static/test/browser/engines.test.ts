@@ -1,7 +1,7 @@
 /** Runs a lesson, an exercise and a replay in Firefox and in WebKit. */
 
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
@@ -68,6 +68,39 @@ async function replaysAsNodeDoes(driver: Driver, site: string): Promise<void> {
 
   await assertRelay(driver, `${site}/lab/`, { recording, cuts: [recording.ticks - 1], sha256: expected.sha256 });
 }
+
+/** `script` runs first in the lab's Worker. */
+async function leaveWhileLoading(t: TestContext, script: string): Promise<void> {
+  const host = new Host("dist/site");
+  const home = mkdtempSync(join(tmpdir(), "quorumlab-"));
+  await host.start();
+  host.patchWorker(script);
+  const driver = await launchFirefox(home);
+  t.after(async () => {
+    await driver.close();
+    host.stop();
+    rmSync(home, { recursive: true, force: true, maxRetries: 5 });
+  });
+  for (const file of readdirSync("dist/site/assets").filter((name) => /^lab-.*\.wasm\.gz$/.test(name))) {
+    host.stalled.add(`/assets/${file}`);
+  }
+  await driver.goto(`${host.url}/exercises/split-six/`);
+  await waitUntil("a part of the lab", () =>
+    driver.evaluate(`document.querySelector(".overlay progress")?.value > 0.3`),
+  );
+
+  host.stalled.clear();
+  await driver.goto(`${host.url}/exercises/kill-the-leader/`);
+  await waitUntil("the first step", () => driver.evaluate(`!!document.querySelector(".exercise-edge .is-active")`));
+}
+
+liveTest("Firefox starts a lab after leaving a page that was still loading one", requires(FIREFOX), (t) =>
+  leaveWhileLoading(t, ""),
+);
+
+liveTest("Firefox does so without locks too, as on plain HTTP", requires(FIREFOX), (t) =>
+  leaveWhileLoading(t, "delete WorkerNavigator.prototype.locks"),
+);
 
 // Further browsers repeat what Chromium has shown. `make prove` runs both, and a change to a host needs a second engine.
 if (PROVE || HOST_CHANGED) {
