@@ -43,7 +43,7 @@ import { exercisePlace, formerPlaces } from "./runs/places.ts";
 import type { Fresh } from "./runs/runs.ts";
 import { SharedRun } from "./runs/shared.tsx";
 import type { Received } from "./runs/store.ts";
-import { courseId, visitorOf } from "./runs/visitor.ts";
+import { courseId, currentVisitor } from "./runs/visitor.ts";
 import { Welcome } from "./runs/welcome.tsx";
 import { tellAround } from "./share/embedding.ts";
 import { Sharing } from "./share/sharing.ts";
@@ -589,7 +589,7 @@ function describeVisitor(keeper: Keeper, config: LabConfig): void {
     keeper.formerPlaces = formerPlaces(exercise, config.task?.shownBy ?? []).map(scoped);
   }
   if (exercise !== undefined || config.lesson !== undefined) {
-    keeper.visitor = () => visitorOf(exercise, courseId());
+    keeper.visitor = () => currentVisitor(exercise);
   } else if (config.exam === undefined && !config.live && !config.intro) {
     // In the sandbox's address, `learner` names a member and is no course ID.
     keeper.visitor = () => (config.causes ? { ...anybody, learner: courseId() } : anybody);

@@ -12,10 +12,10 @@ export const courseId = (): string => (member() === "" ? learner() : "");
 /** Returns the visitor of an exercise's page or, without an ID, of a lesson, which leaves attempts to those pages. */
 export function visitorOf(exercise: string | undefined, id: string): Visitor {
   const isPersonal = exercise !== undefined && id !== "";
-  return {
-    accepts: runsOf(exercise),
-    learner: id,
-    isAssigned: isPersonal || (exercise !== undefined && member() !== ""),
-    ...(isPersonal && { seed: personal(exercise, id, 1).seed }),
-  };
+  return { accepts: runsOf(exercise), learner: id, ...(isPersonal && { seed: personal(exercise, id, 1).seed }) };
+}
+
+/** Returns the person who has opened this page. */
+export function currentVisitor(exercise: string | undefined): Visitor {
+  return { ...visitorOf(exercise, courseId()), isAssigned: exercise !== undefined && learner() !== "" };
 }
