@@ -41,6 +41,7 @@ func (c *inspectedCluster) Members() (members []inspect.Member) {
 			members = append(members, inspect.Member{
 				Member: state.LastProcess, Name: n.Name(), IP: n.Machine.Address(), ClientURL: n.ClientURL(),
 				Running: state.Process != nil && !state.Paused, ListenURLs: state.ListenURLs,
+				Bootstrapped: c.w.etcd.Bootstrapped(state.LastProcess),
 			})
 		}
 	}

@@ -208,6 +208,21 @@ func TestDefaultRulesForKeys(t *testing.T) {
 	})
 }
 
+// In a new cluster, the same writes in the same order give the keys their old create revisions.
+func TestKeysInANewClusterAreRecreated(t *testing.T) {
+	inspectWorld(t, recording.World{Members: 1}, func(w inspected) {
+		w.learner(`etcdctl put a 1; etcdctl snapshot save s.db`)
+		w.RecordBaseline()
+		w.learner(`sleep 1; lab stop all; lab wipe all; lab start all; sleep 5; etcdctl put a 1`)
+		w.violations(w.DataViolations(nil, nil), "a was deleted and re-created")
+		w.violations(w.DataViolations(nil, []string{"a"}))
+		w.learner(`lab stop m1; lab start m1 --force-new-cluster; sleep 5`)
+		w.violations(w.DataViolations(nil, nil), "a was deleted and re-created")
+		w.learner(`lab stop all; lab wipe all; etcdutl snapshot restore s.db --data-dir m1.etcd; lab start all; sleep 5`)
+		w.violations(w.DataViolations(nil, nil))
+	})
+}
+
 func TestDefaultRulesForObjects(t *testing.T) {
 	inspectWorld(t, recording.World{Topology: recording.Kubeadm}, func(w inspected) {
 		w.RecordBaseline()

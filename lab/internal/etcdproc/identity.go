@@ -253,11 +253,29 @@ func (rt *Runtime) historyOf(n *Node, cluster uint64) (name string) {
 	if name == "" {
 		rt.founded++
 		name = fmt.Sprintf("%x founded %d", cluster, rt.founded)
+		rt.histories[name] = &history{bootstrapped: time.Now()}
 	}
 	if rt.histories[name] == nil {
 		rt.histories[name] = &history{}
 	}
 	return name
+}
+
+// Bootstrapped returns when the data of a process began as that of a new, empty cluster. It is zero if the data comes
+// from a snapshot file.
+func (rt *Runtime) Bootstrapped(process *member.Member) time.Time {
+	id := process.Identity()
+	rt.mu.Lock()
+	defer rt.mu.Unlock()
+	h := rt.histories[id.History]
+	// A restored member takes the history of a leader with the same cluster ID, but keeps its own data.
+	if h == nil || rt.foundings[id.Founding].Restored.At > 0 {
+		return time.Time{}
+	}
+	for h.parent != nil {
+		h = h.parent
+	}
+	return h.bootstrapped
 }
 
 // tellMembership tells, with the first content of a history, who belongs to it.

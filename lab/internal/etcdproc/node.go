@@ -4,6 +4,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"quorumlab/lab/disk"
 	"quorumlab/lab/event"
@@ -59,7 +60,8 @@ type history struct {
 	forced   bool   // it began with --force-new-cluster
 	next     string // the life that began anew from an older copy of its data
 
-	parent *history // the history whose data it began with, or nil
+	parent       *history  // the history whose data it began with, or nil
+	bootstrapped time.Time // zero unless it began without data
 }
 
 // continues reports whether h is earlier, or began with data that descends from it. h may be nil.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"quorumlab/lab/api"
 	"quorumlab/lab/event"
@@ -12,6 +13,7 @@ import (
 
 // baseline is the state that the default rules protect.
 type baseline struct {
+	at          time.Time
 	revision    int64
 	entries     []entry // sorted by key
 	protections map[string]bool
@@ -21,11 +23,13 @@ type baseline struct {
 type entry struct {
 	*api.KeyValue
 	plain []byte // decrypted at the time, because the key may be retired later
+	// inNewCluster: every disk has lost the baseline since. The same writes would give the key its old create revision.
+	inNewCluster bool
 }
 
 // RecordBaseline records the data and security settings that later calls compare the cluster with.
 func (i *Inspector) RecordBaseline() {
-	i.baseline = baseline{protections: i.protections(), secured: securedMembers(i.cluster.Members())}
+	i.baseline = baseline{at: time.Now(), protections: i.protections(), secured: securedMembers(i.cluster.Members())}
 	source, ok := mostCurrent(i.cluster.Members())
 	if !ok {
 		return
@@ -33,7 +37,7 @@ func (i *Inspector) RecordBaseline() {
 	i.baseline.revision = source.Inspect().Store().Rev()
 	for _, kv := range allKeys(source) {
 		if kv.Lease == 0 { // leased keys expire by design
-			i.baseline.entries = append(i.baseline.entries, entry{kv, i.cluster.Decrypt(kv.Key, kv.Value)})
+			i.baseline.entries = append(i.baseline.entries, entry{KeyValue: kv, plain: i.cluster.Decrypt(kv.Key, kv.Value)})
 		}
 	}
 }
@@ -76,15 +80,17 @@ func (i *Inspector) DataViolations(mayChange, mayDelete []string) (violations []
 		return []string{"The cluster has no leader, and no member has loaded the data."}
 	}
 	current, kubernetes := allKeys(source), len(i.cluster.Machines()) > 0
+	inNewCluster := source.Bootstrapped.After(i.baseline.at)
 	for _, was := range i.baseline.entries {
 		var is *entry
 		byKey := func(kv *api.KeyValue, key []byte) int { return bytes.Compare(kv.Key, key) }
 		if at, found := slices.BinarySearchFunc(current, was.Key, byKey); found {
 			kv := current[at]
-			if kv.CreateRevision == was.CreateRevision && kv.Lease == 0 && bytes.Equal(kv.Value, was.Value) {
+			sameKey := kv.CreateRevision == was.CreateRevision && !inNewCluster
+			if sameKey && kv.Lease == 0 && bytes.Equal(kv.Value, was.Value) {
 				continue
 			}
-			is = &entry{kv, i.cluster.Decrypt(kv.Key, kv.Value)}
+			is = &entry{KeyValue: kv, plain: i.cluster.Decrypt(kv.Key, kv.Value), inNewCluster: inNewCluster}
 		}
 		compare, name := compareKey, string(was.Key)
 		if kubernetes && bytes.HasPrefix(was.Key, []byte(registryPrefix)) {
@@ -111,7 +117,7 @@ func compareKey(was entry, is *entry, mayChange, mayDelete []string) string {
 		return ""
 	case is == nil:
 		return fmt.Sprintf("The key %s is missing.", key)
-	case is.CreateRevision != was.CreateRevision:
+	case is.CreateRevision != was.CreateRevision || is.inNewCluster:
 		return "The key " + key + recreated
 	case matchesAny(mayChange, key):
 		return ""

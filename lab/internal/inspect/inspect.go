@@ -55,6 +55,8 @@ type Member struct {
 	Running             bool // neither exited nor paused
 	// ListenURLs are the values of --listen-client-urls and --listen-peer-urls.
 	ListenURLs string
+	// Bootstrapped is when its data began as that of an empty cluster. It is zero if the data is from a snapshot file.
+	Bootstrapped time.Time
 }
 
 // Machine is a machine of a topology.
