@@ -223,7 +223,7 @@ test("a prediction may be skipped, by keyboard, and by running its block", async
   await first.locator("> summary").focus();
   await page.keyboard.press("Enter");
   await first.getByText("The last copy can arrive").waitFor();
-  assert.ok(await first.evaluate((element) => element === document.activeElement));
+  assert.equal(await first.locator("> summary + :focus-within").count(), 1);
   assert.equal(await second.getByText("forwarded it to the dead leader").isVisible(), false);
   await page.locator("[data-run]:has(+ .answer) .run-button").nth(1).click();
   await page.getByRole("button", { name: "Restore and run" }).click();
