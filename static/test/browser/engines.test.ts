@@ -89,7 +89,9 @@ async function leaveWhileLoading(t: TestContext, script: string): Promise<void> 
     driver.evaluate(`document.querySelector(".overlay progress")?.value > 0.3`),
   );
 
+  await driver.goto(`${host.url}/licenses/`);
   host.stalled.clear();
+  host.interruptDownloads(); // or the next page could wait for the cache entry of a response that never ends
   await driver.goto(`${host.url}/exercises/kill-the-leader/`);
   await waitUntil("the first step", () => driver.evaluate(`!!document.querySelector(".exercise-edge .is-active")`));
 }
