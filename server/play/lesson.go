@@ -9,9 +9,7 @@ import (
 
 	"quorumlab/content"
 	"quorumlab/internal/shown"
-	"quorumlab/internal/sitespec"
 	"quorumlab/lab/event"
-	"quorumlab/lab/recording"
 	"quorumlab/server/host"
 	"quorumlab/server/judge"
 )
@@ -33,17 +31,6 @@ type lessonRun struct {
 
 	optional      bool        // of the block being typed
 	optionalLines map[int]int // the lesson's line for each command of an optional block, by its number
-}
-
-// WorldOf is the world that a lesson's blocks run in: on its page, and here.
-func WorldOf(lesson *content.Lesson) recording.World {
-	world := recording.World{Members: lesson.Members, Topology: lesson.Topology, Workers: lesson.Workers}
-	if lesson.TLS {
-		world.TLS = &recording.TLS{}
-	}
-	split := func(specs string) []string { return strings.FieldsFunc(specs, func(r rune) bool { return r == ';' }) }
-	_ = sitespec.Apply(&world, split(lesson.Sites), split(lesson.RoundTrips)) // loading the lesson has checked them
-	return world
 }
 
 // Lesson runs the blocks of a lesson with one seed and gives what a learner

@@ -278,18 +278,9 @@ func (p *Player) Decided() bool { return p.follower != nil && p.follower.Done }
 
 // Verdict is the grader's so far; for a world with an exercise.
 func (p *Player) Verdict() *judge.Verdict {
-	return verdict(p.follower, p.options.Exercise, host.Result{
+	return p.follower.Verdict(p.options.Exercise, host.Result{
 		Lab: p.rec.Lab, Ticks: p.run.Ticks(), Events: p.run.Events(), Hash: p.run.Hash(),
 	})
-}
-
-// verdict is the grader's about a run that ends here.
-func verdict(follower *judge.Follower, e *judge.Exercise, run host.Result) *judge.Verdict {
-	follower.Report.End(int64(run.Ticks) * recording.TickMicros)
-	return &judge.Verdict{
-		Verdict: follower.Report.Verdict(), ExerciseSHA256: e.SHA256,
-		Lab: run.Lab, Ticks: run.Ticks, Events: run.Events, EventsSHA256: run.Hash,
-	}
 }
 
 // Recording is the run so far; it stays available after a crash.

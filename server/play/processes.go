@@ -150,7 +150,7 @@ func (got *answer) outcome(a *Attempt, lab string) (*Outcome, error) {
 		follower.See([]byte(line))
 	}
 	got.Lab = lab
-	return &Outcome{Verdict: verdict(follower, &a.Exercise, got.Result), Incomplete: got.Incomplete}, nil
+	return &Outcome{Verdict: follower.Verdict(&a.Exercise, got.Result), Incomplete: got.Incomplete}, nil
 }
 
 // process is one that runs.

@@ -2,13 +2,11 @@ package console
 
 import (
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
 	"quorumlab/server/saved"
 )
 
@@ -69,13 +67,4 @@ func ReadRecording(file string) (*recording.Recording, error) {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
 	return rec, nil
-}
-
-// ExplainReplay adds the Go stack to a crash, which is what it is about.
-func ExplainReplay(file string, err error) error {
-	var crash *host.Crash
-	if errors.As(err, &crash) {
-		return fmt.Errorf("%s: the simulation crashed:\n%s", file, crash.Text)
-	}
-	return fmt.Errorf("%s: %w", file, err)
 }
