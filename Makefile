@@ -30,7 +30,9 @@ LAB_HOT := runtime/... internal/... sync/... bytes strings unicode/utf8 strconv 
            vendor/golang.org/x/crypto/... \
            $(addprefix github.com/hashicorp/,raft go-metrics/compat go-immutable-radix) \
            github.com/armon/go-metrics github.com/google/btree \
-           quorumlab/lab $(addprefix quorumlab/lab/,api client condition disk event internal/raftnet internal/raftnode kube/apiserver kube/object kube/rest lease member mvcc network rpc secure) \
+           $(addprefix quorumlab/lab/,cluster disk event network network/rpc network/secure observe/condition) \
+           $(addprefix quorumlab/lab/etcd/,api client lease member mvcc raftnet raftnode) \
+           $(addprefix quorumlab/lab/kube/,apiserver object rest) \
            crypto/tls
 LAB_FLAGS := -buildmode=c-shared $(WASM_FLAGS) -gcflags=all=-l $(LAB_HOT:%=-gcflags=%=)
 
@@ -73,7 +75,7 @@ site-builder:
 
 # SQLite takes longest to compile and does not depend on the site.
 server-packages: site-builder
-	@$(COMPILE) ./server/internal/workshop/web
+	@$(COMPILE) ./server/workshop/web
 	@echo 'Compiled the server'
 
 dev: dist/lab.wasm dist/tools.wasm $(STATIC_NPM)  ## Serve the site and reload pages on changes (CONTENT=DIR adds a custom course)
@@ -87,7 +89,7 @@ install: build   ## Build quorumlab and install it with `go install`
 	$(GO) install ./server/cmd/quorumlab
 
 lab: dist/lab.wasm dist/probe.wasm  ## Build dist/lab.wasm, and dist/probe.wasm for host tests
-# The others lack one safeguard each: server/prove has to find that out.
+# The others lack one safeguard each: server/verify/prove has to find that out.
 dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: lab-toolchain
 	@$(COMPILE_LAB) $(if $(filter dist/unsafe%,$@),-tags $(basename $(@F))) -o $@.new ./wasm
 	@$(GO) run ./server/cmd/slim $@.new
@@ -158,7 +160,7 @@ test-build: $(STATIC_NPM)  ## Build what the tests need (LEVEL=quick limits this
 	  native player dist/probe.wasm
 
 dist/fakelms: FORCE
-	@$(COMPILE) -ldflags=-w -o $@ ./server/internal/lti/ltitest/cmd/fakelms
+	@$(COMPILE) -ldflags=-w -o $@ ./internal/test/cmd/fakelms
 
 GO_LEVEL_quick := -skip '_slow$$'
 GO_LEVEL_slow  := -run '_slow$$'
@@ -166,9 +168,9 @@ WITH_GC := -exec 'env -u GOMEMLIMIT GOGC=400'
 # CI does not reuse results, because a native simulation that has passed once can still fail.
 GO_TEST := $(FAST_GO) run ./internal/test/cmd/gotest $(WITH_GC) -p $(JOBS) -vet=off -timeout 30m $(if $(CI),-count=1)
 # The go command starts packages in the given order, and a long one must not start last.
-GO_PACKAGES = ./lab ./server/judge ./server/cmd/quorumlab ./server/internal/workshop/web ./server/play ./...
+GO_PACKAGES = ./lab/cluster ./server/verify ./server/cmd/quorumlab ./server/workshop/web ./server/engine ./server/author ./...
 ifeq ($(LEVEL),slow) # linking a test binary takes longer than most packages' tests
-GO_PACKAGES = ./server/cmd/quorumlab ./wasm ./server/play ./server/internal/nodehost ./internal/test/examples ./server/labs \
+GO_PACKAGES = ./server/cmd/quorumlab ./server/engine ./wasm ./server/author ./internal/test/examples \
               $(sort $(dir $(shell grep -rl --include='*_test.go' '^func Test.*_slow' $(GO_DIRS:%=./%))))
 endif
 
@@ -182,7 +184,7 @@ test-release: test-build  ## Test the release tool, which is a module of its own
 test-postgres: test-build  ## Run the workshop tests on a temporary PostgreSQL server
 	export QUORUMLAB_TEST_DATABASE=postgres GOTEST_REPEAT='QUORUMLAB_TEST_DATABASE=postgres '; \
 	$(GO_TEST) -skip 'TestRandom(Terms|SealedExams)_slow' \
-	  ./server/internal/workshop/web ./server/internal/workshop/...
+	  ./server/workshop/web ./server/workshop/...
 
 # These tests mostly wait for real time to pass. Go's cache does not see their inputs outside the module.
 # Kubernetes' storage tests link 400 packages and run few of them, so those are not optimized. They still take minutes
@@ -228,7 +230,7 @@ test-browser: test-build  ## Run the browser tests
 verify-hosts: export HOST_CHANGED = yes
 verify-hosts: export CI = true
 verify-hosts: tools test-build  ## Replay every golden run after a change to a host, and record that they passed
-	$(GO_TEST) -run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/labs ./server/internal/nodehost
+	$(GO_TEST) -run 'TestGoldenRuns|TestReleasedLabs|TestRestoredRuns' ./server/engine
 	node static/test/run.mjs node releases determinism
 	node static/test/run.mjs browser engines
 	.ci/host-changed --record
@@ -273,7 +275,7 @@ release: site    ## Build archives, packages and images in dist/release (VERSION
 
 keep:            ## Store a release's lab, exercises and golden runs (COMMIT=…; see docs/host/releases.md)
 	$(GO) run ./server/cmd/keep $(if $(RUNS),-runs '$(RUNS)') '$(COMMIT)'
-	$(GO) test ./server/released ./server/labs
+	$(GO) test ./server/released ./server/engine
 
 player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
 	$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/player.ts
@@ -351,14 +353,14 @@ bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browse
 	@$(GO) test -run '^$$' -bench Layout -benchtime 5x ./server/cmd/quorumlab
 
 bench-grading: dist/lab.wasm $(STATIC_NPM)  ## Compare the grading engines in runs per CPU-second
-	@$(GO) run ./server/cmd/benchgrading
+	@$(GO) run ./internal/test/cmd/benchgrading
 
 bench-ratio: dist/lab.wasm $(STATIC_NPM)  ## Measure the lab's speed in V8 relative to a stored release (RELEASE=c7c4cfd)
 	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
 	@node dist/compare.js dist/lab.wasm server/released/$(or $(RELEASE),c7c4cfd)/lab.wasm.br
 
 bench-class: build  ## Load-test workshop servers (ONLY=single|scale|fleet; BASELINE=FILE compares with a 20261224.1534 binary)
-	$(GO) run ./server/cmd/benchclass $(if $(ONLY),-only '$(ONLY)') $(if $(BASELINE),-baseline '$(BASELINE)')
+	$(GO) run ./internal/test/cmd/benchclass $(if $(ONLY),-only '$(ONLY)') $(if $(BASELINE),-baseline '$(BASELINE)')
 
 shots: build $(STATIC_NPM)  ## Save screenshots of every page and panel in dist/shots (SCENES="lesson dark 360")
 	node static/test/run.mjs shots $(SCENES)

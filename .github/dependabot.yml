@@ -1,7 +1,7 @@
 version: 2
 updates:
   - package-ecosystem: gomod
-    directories: [/, /internal/test/conformance, /lab/internal/etcdconfig/etcdstarts, /server/cmd/release]
+    directories: [/, /internal/test/conformance, /internal/test/etcdstarts, /server/cmd/release]
     schedule:
       interval: weekly
     groups:

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/damage"
+	"quorumlab/lab/observe/damage"
 )
 
 // Exception lets one kind of damage remain at the end. Without Machines and Count, it covers every machine.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/damage"
 )
 
 // This file enforces the default rule that nothing is left broken. Exercises, incidents and sealed tasks all call

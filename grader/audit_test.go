@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/damage"
+	"quorumlab/lab/observe/damage"
 )
 
 // fakeAuditor finds what a test has put there. Its writes take writeTicks polls.

@@ -1,4 +1,4 @@
-package debrief
+package grader
 
 import (
 	"encoding/json"
@@ -41,9 +41,9 @@ func (v *evidence) offer(rank int, sign event.Event) {
 }
 
 // undisturbed reports whether a sign can only come from the fault, and not from the learner or the lab's own reboot.
-func (l *Log) undisturbed() bool { return !l.safety.acted && !l.verified }
+func (l *debriefLog) undisturbed() bool { return !l.safety.acted && !l.verified }
 
-func (l *Log) observeEvidence(e *event.Event) {
+func (l *debriefLog) observeEvidence(e *event.Event) {
 	if e.Type == event.Log {
 		l.observeLog(e)
 	}
@@ -69,7 +69,7 @@ func (l *Log) observeEvidence(e *event.Event) {
 	}
 }
 
-func (l *Log) observeLog(e *event.Event) {
+func (l *debriefLog) observeLog(e *event.Event) {
 	var line struct{ Msg, Error string }
 	if l.evidence.rank >= newWarning || !l.undisturbed() || e.State == "info" || e.State == "debug" ||
 		json.Unmarshal([]byte(e.Text), &line) != nil {

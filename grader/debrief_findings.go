@@ -1,4 +1,4 @@
-package debrief
+package grader
 
 import (
 	"cmp"
@@ -14,8 +14,8 @@ import (
 // settlingMicros is how long a correct repair can take to show. A resolve that was only that early needs no comment.
 const settlingMicros = 5_000_000
 
-// Outcome is the grader's assessment at the end of an incident.
-type Outcome struct {
+// debriefOutcome is the grader's assessment at the end of an incident.
+type debriefOutcome struct {
 	Problem         string // why the repair failed; empty if it passed
 	Diagnosis       string // a sentence
 	Correct         bool
@@ -26,7 +26,7 @@ type Outcome struct {
 
 // Findings returns the debrief as finding events, in the order of the instants that they describe, with the
 // distractions last.
-func (l *Log) Findings(o Outcome) []event.Event {
+func (l *debriefLog) Findings(o debriefOutcome) []event.Event {
 	all := slices.DeleteFunc(slices.Clone(l.findings), func(f event.Event) bool {
 		return f.What == "refused" && o.Problem == "" && o.RecoveredMicros < f.At+settlingMicros
 	})
@@ -35,7 +35,7 @@ func (l *Log) Findings(o Outcome) []event.Event {
 		all = append(all, l.evidence.finding)
 	}
 	add := func(kind string, micros int64, n int, ok bool, format string, args ...any) {
-		f := finding(kind, cmp.Or(micros, o.EndMicros), fmt.Sprintf(format, args...))
+		f := debriefFinding(kind, cmp.Or(micros, o.EndMicros), fmt.Sprintf(format, args...))
 		f.N, f.OK = n, ok
 		all = append(all, f)
 	}
@@ -80,7 +80,7 @@ func (l *Log) Findings(o Outcome) []event.Event {
 	return all
 }
 
-func finding(kind string, micros int64, text string) event.Event {
+func debriefFinding(kind string, micros int64, text string) event.Event {
 	return event.Event{Type: event.Finding, What: kind, At: micros, Text: text}
 }
 

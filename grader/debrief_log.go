@@ -1,5 +1,4 @@
-// Package debrief derives the account of an incident from its events.
-package debrief
+package grader
 
 import (
 	"cmp"
@@ -10,14 +9,16 @@ import (
 	"quorumlab/lab/event"
 )
 
+// The code in debrief*.go derives the account of an incident from its events.
+
 const (
 	// steadyRequests must succeed in a row before a failure counts as a new outage.
 	steadyRequests = 3
 	maxQuoteRunes  = 160
 )
 
-// Log collects what a debrief needs.
-type Log struct {
+// debriefLog collects what a debrief needs.
+type debriefLog struct {
 	findings    []event.Event // those that are known before the end
 	faultMicros int64
 	pagedMicros int64
@@ -51,31 +52,31 @@ type outage struct {
 	causedMicros    int64
 }
 
-// NewLog returns an empty log for an incident on some etcd machines, of which it is known to affect some.
-func NewLog(hosts, affected []string) *Log {
-	return &Log{
+// newDebriefLog returns an empty log for an incident on some etcd machines, of which it is known to affect some.
+func newDebriefLog(hosts, affected []string) *debriefLog {
+	return &debriefLog{
 		evidence: evidence{noise: map[string]bool{}},
 		safety:   safety{hosts: hosts, voters: hosts, affected: slices.Clone(affected), typed: map[int]event.Event{}},
 	}
 }
 
 // LastRequest returns the latest workload event.
-func (l *Log) LastRequest() *event.Event { return &l.request }
+func (l *debriefLog) LastRequest() *event.Event { return &l.request }
 
 // ExpectFailures leaves requests out of the debrief while the grader itself disrupts the cluster.
-func (l *Log) ExpectFailures(expected bool) {
+func (l *debriefLog) ExpectFailures(expected bool) {
 	l.expected, l.verified = expected, l.verified || expected
 }
 
 // Update takes the state of the cluster whenever it may have changed.
-func (l *Log) Update(now int64, cluster Cluster) {
+func (l *debriefLog) Update(now int64, cluster debriefCluster) {
 	l.safety.update(now, cluster, l.serving() && !l.expected)
 }
 
-func (l *Log) serving() bool { return l.streak >= steadyRequests || l.failed == 0 }
+func (l *debriefLog) serving() bool { return l.streak >= steadyRequests || l.failed == 0 }
 
 // Refuse records why an attempt to resolve the incident did not end it.
-func (l *Log) Refuse(now int64, problem string) {
+func (l *debriefLog) Refuse(now int64, problem string) {
 	text := "The incident was not resolved yet: " + sentence(problem)
 	if !slices.ContainsFunc(l.findings[max(0, len(l.findings)-1):], func(f event.Event) bool { return f.Text == text }) {
 		l.add("refused", now, text)
@@ -83,7 +84,7 @@ func (l *Log) Refuse(now int64, problem string) {
 }
 
 // Observe takes every event in order, including log events.
-func (l *Log) Observe(e *event.Event) {
+func (l *debriefLog) Observe(e *event.Event) {
 	l.safety.observe(e)
 	l.observeEvidence(e)
 	switch e.Type {
@@ -100,11 +101,11 @@ func (l *Log) Observe(e *event.Event) {
 	}
 }
 
-func (l *Log) add(kind string, micros int64, text string) {
-	l.findings = append(l.findings, finding(kind, micros, text))
+func (l *debriefLog) add(kind string, micros int64, text string) {
+	l.findings = append(l.findings, debriefFinding(kind, micros, text))
 }
 
-func (l *Log) observeIncident(e *event.Event) {
+func (l *debriefLog) observeIncident(e *event.Event) {
 	switch e.What {
 	case "distraction":
 		l.add("distraction", e.T, sentence(e.Text))
@@ -118,7 +119,7 @@ func (l *Log) observeIncident(e *event.Event) {
 	}
 }
 
-func (l *Log) observeExplanation(e *event.Event) {
+func (l *debriefLog) observeExplanation(e *event.Event) {
 	if e.Verb != "outage" && e.Verb != "workload" {
 		return
 	}
@@ -133,7 +134,7 @@ func (l *Log) observeExplanation(e *event.Event) {
 
 // attribute blames the current outage on the learner's latest cause that preceded its first failure. A cause that
 // came later only prolongs an outage that the learner did not start.
-func (l *Log) attribute() {
+func (l *debriefLog) attribute() {
 	if len(l.outages) == 0 || l.outages[len(l.outages)-1].over {
 		return
 	}
@@ -145,7 +146,7 @@ func (l *Log) attribute() {
 	}
 }
 
-func (l *Log) observeRequest(e *event.Event) {
+func (l *debriefLog) observeRequest(e *event.Event) {
 	if e.Keys > 0 && l.request.Keys == 0 {
 		l.lostMicros = e.T
 	}

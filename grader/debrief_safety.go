@@ -1,4 +1,4 @@
-package debrief
+package grader
 
 import (
 	"fmt"
@@ -18,8 +18,8 @@ const (
 	effectMicros = 30_000_000
 )
 
-// Cluster is the state of etcd, as far as safety depends on it.
-type Cluster struct {
+// debriefCluster is the state of etcd, as far as safety depends on it.
+type debriefCluster struct {
 	Redundant  bool // it has a leader and at least three voting members
 	QuorumLost bool
 }
@@ -28,7 +28,7 @@ type Cluster struct {
 // has affected, and rebuilding a cluster that has lost its quorum.
 type safety struct {
 	hosts, affected []string // the etcd machines at the start, and the machines that the incident affects
-	cluster         Cluster
+	cluster         debriefCluster
 	serving         bool
 	hadQuorum       bool  // until the learner's first change
 	redundantMicros int64 // when the cluster last became redundant
@@ -104,7 +104,7 @@ func (s *safety) risk(c change, member, action string) {
 }
 
 // update takes the cluster's state. serving says whether the workload's requests have been succeeding.
-func (s *safety) update(now int64, cluster Cluster, serving bool) {
+func (s *safety) update(now int64, cluster debriefCluster, serving bool) {
 	if s.serving = serving; cluster.QuorumLost {
 		s.loseQuorum(now)
 	}
@@ -136,7 +136,7 @@ func (s *safety) loseQuorum(now int64) {
 // add records an unsafe action, unless the same command already has a finding that costs as much.
 func (s *safety) add(micros int64, penalty int, text string) {
 	if !slices.ContainsFunc(s.unsafe, func(f event.Event) bool { return f.At == micros && f.N >= penalty }) {
-		f := finding("unsafe", micros, text)
+		f := debriefFinding("unsafe", micros, text)
 		f.N = penalty
 		s.unsafe = append(s.unsafe, f)
 	}

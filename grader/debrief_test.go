@@ -1,4 +1,4 @@
-package debrief
+package grader
 
 import (
 	"fmt"
@@ -10,7 +10,7 @@ import (
 
 // story feeds a log one event per second. The incident affects etcd-1.
 type story struct {
-	*Log
+	*debriefLog
 	now int64
 }
 
@@ -19,12 +19,12 @@ var (
 	failed   = event.Event{Type: event.Workload, Error: "refused"}
 	fault    = event.Event{Type: event.Incident, What: "fault", Text: "It broke"}
 	paged    = event.Event{Type: event.Incident, What: "paged", Text: "Alert."}
-	working  = Cluster{Redundant: true}
-	noQuorum = Cluster{QuorumLost: true}
+	working  = debriefCluster{Redundant: true}
+	noQuorum = debriefCluster{QuorumLost: true}
 )
 
 func newStory(events ...event.Event) *story {
-	s := &story{Log: NewLog([]string{"etcd-1", "etcd-2", "etcd-3"}, []string{"etcd-1"})}
+	s := &story{debriefLog: newDebriefLog([]string{"etcd-1", "etcd-2", "etcd-3"}, []string{"etcd-1"})}
 	s.next(events...)
 	return s
 }
@@ -52,7 +52,7 @@ func (s *story) blame(command string) event.Event {
 	return event.Event{Type: event.Why, Verb: "outage", N: 1, State: "cause", Value: command, At: s.now, Text: "You ran it."}
 }
 
-func (s *story) findings(o Outcome, kinds ...string) string {
+func (s *story) findings(o debriefOutcome, kinds ...string) string {
 	var text strings.Builder
 	for _, f := range s.Findings(o) {
 		if kinds == nil || strings.Contains(strings.Join(kinds, " "), f.What) {
@@ -77,7 +77,7 @@ func TestFindings(t *testing.T) {
 	s.next(failed, event.Event{Type: event.Workload, OK: true, Keys: 4}) // an outage without a known cause
 	s.Refuse(s.now, "a member is still starting")
 
-	got := s.findings(Outcome{Diagnosis: "Named.", RecoveredMicros: s.now + 3_000_000, EndMicros: s.now + 10_000_000})
+	got := s.findings(debriefOutcome{Diagnosis: "Named.", RecoveredMicros: s.now + 3_000_000, EndMicros: s.now + 10_000_000})
 	const want = `4 cause: It broke.
 5 failed: 5 of 12 requests failed, and the workload could not write for a total of 14 s.
 7 evidence: etcd on etcd-1 logged "new".
@@ -95,7 +95,7 @@ func TestFindings(t *testing.T) {
 }
 
 func TestUnresolvedIncidentHasNoRecovery(t *testing.T) {
-	got := newStory(fault, paged).findings(Outcome{Problem: "no leader", EndMicros: 5e6}, "recovery", "unrepaired")
+	got := newStory(fault, paged).findings(debriefOutcome{Problem: "no leader", EndMicros: 5e6}, "recovery", "unrepaired")
 	if want := "5 unrepaired: The incident ended unresolved, 3 s after the page: no leader.\n"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
@@ -103,7 +103,7 @@ func TestUnresolvedIncidentHasNoRecovery(t *testing.T) {
 
 func TestSafety(t *testing.T) {
 	for name, test := range map[string]struct {
-		first   Cluster
+		first   debriefCluster
 		act     func(s *story)
 		penalty int
 		want    string
@@ -164,7 +164,7 @@ func TestSafety(t *testing.T) {
 			s.Update(s.now, test.first)
 			test.act(s)
 			penalty, text := 0, ""
-			for _, f := range s.Findings(Outcome{}) {
+			for _, f := range s.Findings(debriefOutcome{}) {
 				if f.What == "unsafe" {
 					penalty, text = penalty+f.N, text+f.Text
 				}
@@ -181,7 +181,7 @@ func TestTheLabsRebootIsNoEvidence(t *testing.T) {
 	s.ExpectFailures(true)
 	s.ExpectFailures(false)
 	s.next(event.Event{Type: event.Log, Member: "etcd-1", State: "warn", Text: `{"msg":"restarting"}`})
-	if got, want := s.findings(Outcome{}, "evidence"), "2 evidence: The page was the first sign.\n"; got != want {
+	if got, want := s.findings(debriefOutcome{}, "evidence"), "2 evidence: The page was the first sign.\n"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/condition"
 )
 
 // The progress of a step is the number of leading clauses that are true, counted from the last stage that it reached.

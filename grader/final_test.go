@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/damage"
 )
 
 // fakeCluster is an Inspector whose check scripts are names of flags.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/condition"
 	"quorumlab/lab/recording"
 )
 

@@ -7,10 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/grader/internal/debrief"
-	"quorumlab/lab/condition"
-	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/condition"
+	"quorumlab/lab/observe/damage"
 )
 
 const (
@@ -39,7 +38,7 @@ var clusterRequirements = []struct{ condition, problem string }{
 // incidentState is the grader's state for an incident. It assesses the repair throughout, to time the recovery, but
 // reports nothing until the learner names a cause, and judges that diagnosis only at the end.
 type incidentState struct {
-	log                   *debrief.Log
+	log                   *debriefLog
 	requirements          []*condition.Condition
 	reboots               rebootTest
 	redundant, quorumLost *condition.Condition // see debrief.Cluster
@@ -56,7 +55,7 @@ type incidentState struct {
 }
 
 func (g *Grader) compileIncident() error {
-	g.incident = &incidentState{log: debrief.NewLog(g.spec.Incident.Hosts, g.spec.Incident.Reboot)}
+	g.incident = &incidentState{log: newDebriefLog(g.spec.Incident.Hosts, g.spec.Incident.Reboot)}
 	g.incident.reboots.bootedMicros = map[string]int64{}
 	var err error
 	if g.incident.redundant, err = compileAt("leader and len(voters) >= 3", g.spec.ID, "incident"); err != nil {
@@ -93,7 +92,7 @@ func (g *Grader) tickIncident(now int64) {
 		g.version = g.model.Version()
 		redundant, _ := in.redundant.Holds(g.model)
 		quorumLost, _ := in.quorumLost.Holds(g.model)
-		in.log.Update(now, debrief.Cluster{Redundant: redundant, QuorumLost: quorumLost})
+		in.log.Update(now, debriefCluster{Redundant: redundant, QuorumLost: quorumLost})
 		g.judgeNevers() // after the update, because a fatal rule ends the incident
 	}
 	if g.done || now < in.dueMicros {
@@ -231,7 +230,7 @@ func (g *Grader) endIncident(problem string) {
 		return
 	}
 	in, spec := g.incident, g.spec.Incident
-	outcome := debrief.Outcome{
+	outcome := debriefOutcome{
 		Problem: problem, RecoveredMicros: in.recoveredMicros, EndMicros: g.model.NowMicros(), NamedMicros: in.namedMicros,
 		Correct: slices.Equal(slices.Sorted(slices.Values(in.named)), slices.Sorted(slices.Values(spec.CauseIDs()))),
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/condition"
 )
 
 // proofPatienceMicros is how long after the start of the last reboot the step must be met. A job that runs every

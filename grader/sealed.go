@@ -3,8 +3,8 @@ package grader
 import (
 	"slices"
 
-	"quorumlab/lab/damage"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
 )
 

@@ -1,6 +1,3 @@
-// Package grader follows an exercise: it reads a compiled exercise, watches
-// the world's events and says which steps are done, with reasons. The same
-// code runs inside lab.wasm for the learner and, by replay, on a server.
 package grader
 
 import (
@@ -13,8 +10,8 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/condition"
 	"quorumlab/lab/recording"
 )
 

@@ -1,6 +1,6 @@
 package grader
 
-import "quorumlab/lab/damage"
+import "quorumlab/lab/observe/damage"
 
 // Version is the format of the exercises that this release compiles.
 const Version = 3

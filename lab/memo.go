@@ -1,17 +1,18 @@
-// Package memo remembers the results of parsing files that programs read again and again, such as certificates.
-package memo
+package lab
 
 import (
 	"encoding/binary"
 	"sync"
 )
 
+// This file remembers the results of parsing files that programs read again and again, such as certificates.
+
 // maxBytes limits the inputs that one cache remembers. The files of the largest cluster take a fraction of it.
 const maxBytes = 512 << 10
 
-// Cache holds the results of one pure function. Callers share a result, so they must not change it. The zero value is
+// Memo holds the results of one pure function. Callers share a result, so they must not change it. The zero value is
 // ready, and safe for concurrent use.
-type Cache[V any] struct {
+type Memo[V any] struct {
 	mu      sync.Mutex
 	results map[string]result[V]
 	bytes   int
@@ -24,7 +25,7 @@ type result[V any] struct {
 }
 
 // Get returns what compute returned for equal inputs, or else calls it. compute must not use the cache.
-func (c *Cache[V]) Get(compute func() (V, error), inputs ...[]byte) (V, error) {
+func (c *Memo[V]) Get(compute func() (V, error), inputs ...[]byte) (V, error) {
 	size := 0
 	for _, input := range inputs {
 		size += len(input)

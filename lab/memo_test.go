@@ -1,4 +1,4 @@
-package memo
+package lab
 
 import (
 	"errors"
@@ -7,7 +7,7 @@ import (
 )
 
 func TestOnlyNewInputsAreComputed(t *testing.T) {
-	var cache Cache[int]
+	var cache Memo[int]
 	calls, large, invalid := 0, strings.Repeat("x", maxBytes*2/3), errors.New("invalid")
 	for i, step := range []struct {
 		a, b string

@@ -11,7 +11,7 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
 )
 
 // apiError is an error with its place in HTTP.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
 
 // mountAt adapts the app to its public URL: it removes the subpath from requests and adds it

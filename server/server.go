@@ -1,6 +1,11 @@
 // Package server is the web application: the site, the health endpoints and
 // the verdicts, as one echo app that a Go process and a Cloudflare Worker both
 // run. What differs between them comes in by Config.
+//
+// Its folders make up the quorumlab binary, which runs the simulation only through lab.wasm. From the bottom up, they
+// are released, engine, verify, site, author, operate, workshop, cli and cmd.
+//
+// May import: internal/saved, server/site/headers, server/verify/verdict.
 package server
 
 import (
@@ -18,7 +23,7 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
 
 // Judge replays a client's recording and gives its verdict, to be answered as

@@ -17,8 +17,8 @@ import (
 	"unicode"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/headers"
-	"quorumlab/server/verdict"
+	"quorumlab/server/site/headers"
+	"quorumlab/server/verify/verdict"
 )
 
 func passing(_ context.Context, _ string, decode func() (*recording.Recording, error)) (any, error) {

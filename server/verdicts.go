@@ -13,9 +13,9 @@ import (
 	"github.com/labstack/echo/v4"
 	"golang.org/x/sync/semaphore"
 
+	"quorumlab/internal/saved"
 	"quorumlab/lab/recording"
-	"quorumlab/server/saved"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
 )
 
 // notHere is the answer of a server without a judge.

@@ -8,13 +8,13 @@ import (
 	"fmt"
 
 	"quorumlab/grader"
-	"quorumlab/lab"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/event"
 )
 
 // attempt is the exercise that a world is about, if any.
 type attempt struct {
-	world  *lab.World
+	world  *cluster.World
 	grader *grader.Grader
 	spec   *grader.Spec
 
@@ -39,7 +39,7 @@ type exerciseInput struct {
 }
 
 // attach lets the world take exercises.
-func attach(w *lab.World) *attempt {
+func attach(w *cluster.World) *attempt {
 	a := &attempt{world: w}
 	w.Extra["exercise"] = a.begin
 	w.Extra["check"] = a.check
@@ -99,7 +99,7 @@ func (a *attempt) begin(raw []byte) error {
 	g, err := grader.New(spec, grader.Options{
 		Model: a.world.Model(), Emit: a.world.Emit, Inspector: inspector, Auditor: a.world.NewAuditor(),
 		Trace:        inspector.Trace,
-		ExplainUnmet: func(unmet grader.Unmet) string { return a.world.ExplanationOf(lab.WhyGoal(unmet)) },
+		ExplainUnmet: func(unmet grader.Unmet) string { return a.world.ExplanationOf(cluster.WhyGoal(unmet)) },
 	})
 	if err != nil {
 		return fmt.Errorf("exercise %s: %w", in.ID, err)
@@ -115,7 +115,7 @@ func (a *attempt) begin(raw []byte) error {
 		a.world.NoteBaseline()
 		g.NoteBaseline()
 	}
-	a.world.RestrictWhy(lab.WhyRules{
+	a.world.RestrictWhy(cluster.WhyRules{
 		Refused: spec.Exam || in.Exam, Hint: spec.Incident == nil && spec.Fault != "", HintIfBroken: spec.Incident == nil,
 	})
 	a.world.JudgeWhy(g.BrokenRules)

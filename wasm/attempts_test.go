@@ -15,23 +15,21 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/built"
 	nativetest "quorumlab/internal/test/simtest/native"
-	"quorumlab/internal/triage"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // native plays attempts in processes of this test.
-func native(t *testing.T) play.Executor {
+func native(t *testing.T) engine.Executor {
 	lab := filepath.Join(t.TempDir(), "lab")
 	if err := os.WriteFile(lab, nil, 0o666); err != nil {
 		t.Fatal(err)
 	}
 	sum := sha256.Sum256(nil)
 	command := []string{os.Args[0], "-test.run=^TestPlayer$", lab}
-	player, err := play.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), runtime.NumCPU())
+	player, err := engine.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), runtime.NumCPU())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -40,10 +38,10 @@ func native(t *testing.T) play.Executor {
 }
 
 // inNode plays attempts in lab.wasm. Node has the same events as wazero, and is faster.
-func inNode(t *testing.T) play.Executor {
+func inNode(t *testing.T) engine.Executor {
 	sum := sha256.Sum256(built.Read(t, "lab.wasm"))
 	command := []string{"node", built.Path(t, "player.js"), built.Path(t, "lab.wasm")}
-	player, err := play.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), 1)
+	player, err := engine.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +55,7 @@ type attemptCase struct {
 	// forSeed returns the variant of the exercise, and the script for it.
 	forSeed func(seed uint64) (*exercises.Exercise, string)
 	// problem describes an unexpected result, or returns "".
-	problem func(*judge.Verdict) string
+	problem func(*engine.Verdict) string
 	// grace is how long the run continues after the script. If it is 0, the exercise decides.
 	grace time.Duration
 }
@@ -75,8 +73,8 @@ func checkAttempts(t *testing.T, seed uint64, cases []attemptCase) {
 		running.Go(func() {
 			defer func() { <-turns }()
 			t.Run(c.name, func(t *testing.T) {
-				natively := func() triage.Run { return c.run(t.Context(), player, seed) }
-				node := sync.OnceValue(func() play.Executor { return inNode(t) })
+				natively := func() engine.TriageRun { return c.run(t.Context(), player, seed) }
+				node := sync.OnceValue(func() engine.Executor { return inNode(t) })
 				inWasm := func(seed uint64) string { return c.run(t.Context(), node(), seed).Problem }
 				nativetest.Decide(t, seed, natively, inWasm)
 			})
@@ -85,14 +83,14 @@ func checkAttempts(t *testing.T, seed uint64, cases []attemptCase) {
 	running.Wait()
 }
 
-func (c attemptCase) run(ctx context.Context, executor play.Executor, seed uint64) triage.Run {
+func (c attemptCase) run(ctx context.Context, executor engine.Executor, seed uint64) engine.TriageRun {
 	e, script := c.forSeed(seed)
-	outcome, err := executor.Play(ctx, &play.Attempt{
-		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
-		Seed:     seed, Script: script, Grace: cmp.Or(c.grace, play.Grace(&e.Spec)),
+	outcome, err := executor.Play(ctx, &engine.Attempt{
+		Exercise: engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
+		Seed:     seed, Script: script, Grace: cmp.Or(c.grace, engine.Grace(&e.Spec)),
 	})
 	if err != nil {
-		return triage.Run{Problem: err.Error(), Crashed: errors.As(err, new(*play.Lost))}
+		return engine.TriageRun{Problem: err.Error(), Crashed: errors.As(err, new(*engine.Lost))}
 	}
-	return triage.Run{Problem: c.problem(outcome.Verdict)}
+	return engine.TriageRun{Problem: c.problem(outcome.Verdict)}
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // audit checks the explanations of the attempts that TestPlayer plays anyway, if WHY_AUDIT names a file. It appends what

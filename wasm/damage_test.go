@@ -8,10 +8,10 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/server/judge"
-	"quorumlab/server/probe"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
 )
 
 // trivialTask returns an exercise whose only step is to create a file, so that nothing but the audit can fail it.
@@ -31,7 +31,7 @@ func auditCase(name string, e *exercises.Exercise, script string, phrases ...str
 	return attemptCase{
 		name:    name,
 		forSeed: func(uint64) (*exercises.Exercise, string) { return e, script },
-		problem: func(v *judge.Verdict) string {
+		problem: func(v *engine.Verdict) string {
 			for _, phrase := range phrases {
 				if seen := v.Steps[0].Seen; !strings.HasPrefix(seen, grader.RuleBroken) || !strings.Contains(seen, phrase) {
 					return fmt.Sprintf("the feedback lacks %q: %s", phrase, seen)
@@ -136,7 +136,7 @@ func TestAuditRejectsEveryDamageOfTheCatalog_slow(t *testing.T) {
 	tried := map[string]bool{}
 	for _, cluster := range []string{"{members: 3}", "{members: 3, tls: true}", "{topology: external}", "{topology: stacked}"} {
 		e := trivialTask(t, cluster)
-		for _, a := range probe.Sabotage(e, 1) {
+		for _, a := range author.Sabotage(e, 1) {
 			name := fmt.Sprint(e.World.HasComputers(), a.Changes)
 			if !tried[name] && !strings.Contains(name, "data deleted") {
 				tried[name] = true

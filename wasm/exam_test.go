@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )

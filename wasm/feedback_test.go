@@ -8,10 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
 )
 
 func builtInExercises(t *testing.T) []*exercises.Exercise {
@@ -32,10 +31,10 @@ func wrongAttempt(all []*exercises.Exercise, attempt string) (*exercises.Exercis
 	return e, e.Wrong[slices.IndexFunc(e.Wrong, func(s exercises.Script) bool { return s.Name == name })].Text
 }
 
-func verdictOf(t *testing.T, executor play.Executor, e *exercises.Exercise, script string) *grader.Verdict {
-	outcome, err := executor.Play(t.Context(), &play.Attempt{
-		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
-		Seed:     1, Script: script, Grace: play.Grace(&e.Spec),
+func verdictOf(t *testing.T, executor engine.Executor, e *exercises.Exercise, script string) *grader.Verdict {
+	outcome, err := executor.Play(t.Context(), &engine.Attempt{
+		Exercise: engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
+		Seed:     1, Script: script, Grace: engine.Grace(&e.Spec),
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -44,7 +43,7 @@ func verdictOf(t *testing.T, executor play.Executor, e *exercises.Exercise, scri
 }
 
 // stoppedStep plays a script and returns the first step that it does not pass.
-func stoppedStep(t *testing.T, executor play.Executor, e *exercises.Exercise, script string) grader.StepReport {
+func stoppedStep(t *testing.T, executor engine.Executor, e *exercises.Exercise, script string) grader.StepReport {
 	verdict := verdictOf(t, executor, e, script)
 	stop := e.Spec.StepIndex(verdict.StopsAt())
 	if stop < 0 {

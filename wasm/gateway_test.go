@@ -16,7 +16,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/event"
 )
 
@@ -84,7 +84,7 @@ func (s *sockets) see(e *event.Event) {
 }
 
 // deliver passes on what the client has sent since the last tick.
-func (s *sockets) deliver(w *lab.World) {
+func (s *sockets) deliver(w *cluster.World) {
 	s.mu.Lock()
 	inputs := s.inputs
 	s.inputs = nil

@@ -4,13 +4,19 @@
 // takes bytes in and gives bytes out. docs/reference/events.md describes the calls; a
 // host makes them in one order and never others, because each of them is part
 // of the world's history.
+//
+// In a programming exercise, program.go runs the exercise's scenario inside the simulation and locks the shell. The
+// faults are thus part of the exercise, not of the inputs, and a server verifies the run like any other.
+// wasm/internal/toolswasm is a second module, tools.wasm, with which pages test a layout and check a snapshot.
+//
+// May import: lab/cluster, grader, internal/backup, internal/layout.
 package main
 
 import (
 	"encoding/json"
 	"unsafe"
 
-	"quorumlab/lab"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -20,14 +26,14 @@ func main() {}
 // in is where the host writes what it has to say.
 var in []byte
 
-var world *lab.World
+var world *cluster.World
 
 //go:wasmimport lab emit
 func emit(p unsafe.Pointer, n uint32)
 
 func send(line []byte) { emit(unsafe.Pointer(unsafe.SliceData(line)), uint32(len(line))) }
 
-// yield does nothing. The server has every loop call it now and then (server/host/rounds.go), so
+// yield does nothing. The server has every loop call it now and then (server/engine/rounds.go), so
 // the module has to import it.
 //
 //go:wasmimport wasi_snapshot_preview1 sched_yield
@@ -50,7 +56,7 @@ func boot(n uint32) uint32 {
 	err := json.Unmarshal(in[:n], &config)
 	if err == nil {
 		useSecret(config.Secret)
-		world, err = lab.New(config, send)
+		world, err = cluster.New(config, send)
 	}
 	if err != nil {
 		e := event.Event{Type: event.Error, Text: "boot: " + err.Error()}

@@ -12,7 +12,7 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const onCallHelp = `During an incident, lab has only these commands:

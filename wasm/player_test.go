@@ -22,7 +22,7 @@ import (
 	"time"
 
 	"quorumlab/internal/test/simtest"
-	"quorumlab/lab"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -74,7 +74,7 @@ func TestPlayer(t *testing.T) {
 // bubble. Whoever asks starts another process then.
 const worldsMost = 20
 
-// job and answer are those of server/play/processes.go.
+// job and answer are those of server/engine/play_processes.go.
 type job struct {
 	World      recording.World `json:"world"`
 	Seed       uint64          `json:"seed"`
@@ -101,7 +101,7 @@ type answer struct {
 // a time, and it looks between ticks.
 type typist struct {
 	audit          *audit
-	world          *lab.World
+	world          *cluster.World
 	keep           [][]byte
 	answer         answer
 	ready, decided bool
@@ -121,7 +121,7 @@ func (j *job) play() *answer {
 		p.keep = append(p.keep, []byte(`"type":"`+kind+`"`))
 	}
 	j.World.Seed = j.Seed
-	w, err := lab.New(j.World, p.see)
+	w, err := cluster.New(j.World, p.see)
 	if err == nil {
 		p.audit = newAudit(attach(w), j.Lines)
 		p.world = w
@@ -166,7 +166,7 @@ func (j *job) play() *answer {
 }
 
 func (p *typist) until(ticks int, done func() bool) bool {
-	return simtest.Until(p, time.Duration(ticks)*lab.Tick, done)
+	return simtest.Until(p, time.Duration(ticks)*cluster.Tick, done)
 }
 
 func (p *typist) RunTick() {

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"quorumlab/grader"
-	"quorumlab/lab"
+	"quorumlab/lab/cluster"
 )
 
 const (
@@ -22,13 +22,13 @@ const (
 // program runs the scenario of a programming exercise, from the first connection of a real client. The attempt ends
 // with the scenario or with the client, whichever is first.
 type program struct {
-	world  *lab.World
+	world  *cluster.World
 	grader *grader.Grader
 	limit  time.Duration // of the scenario
 	ended  atomic.Bool
 }
 
-func startProgram(w *lab.World, g *grader.Grader, spec *grader.Spec) (*program, error) {
+func startProgram(w *cluster.World, g *grader.Grader, spec *grader.Spec) (*program, error) {
 	// Otherwise a learner could undo the faults, or write the files that tell the steps what has happened.
 	if err := w.LockShell("the shell is locked until the client has been graded"); err != nil {
 		return nil, err

@@ -12,13 +12,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/simtest"
-	"quorumlab/lab"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/event"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // programVariant is a client that passes, or else stops at a step with feedback that matches a pattern.
@@ -88,7 +87,7 @@ func TestProgrammingExercises_slow(t *testing.T) {
 		for i, variant := range program.variants {
 			t.Run(program.id+"/"+variant.name, func(t *testing.T) {
 				t.Parallel()
-				seed, _ := rotation.Seeds(1, 2, 1)
+				seed, _ := simtest.Seeds(1, 2, 1)
 				client := &gatewayClient{variant: variant.name, member: i + seed}
 				verdict, output := attemptProgram(t, exerciseNamed(all, program.id), seed, client, program.client)
 				feedback := ""
@@ -113,12 +112,12 @@ func TestProgrammingExercises_slow(t *testing.T) {
 func attemptProgram(
 	t *testing.T, e *exercises.Exercise, seed int, client *gatewayClient, run func(*gatewayClient),
 ) (verdict grader.Verdict, output string) {
-	followed := judge.Types(event.Port, event.Answer, event.Output, event.Error)
+	followed := engine.EventTypes(event.Port, event.Answer, event.Output, event.Error)
 	synctest.Test(t, func(t *testing.T) {
-		s, follower, config := &sockets{closed: map[string]bool{}}, judge.Follow(&e.Spec), e.World
+		s, follower, config := &sockets{closed: map[string]bool{}}, engine.Follow(&e.Spec), e.World
 		config.Seed = uint64(seed)
-		w, err := lab.New(config, func(line []byte) {
-			if follower.See(line); !judge.Is(line, followed) {
+		w, err := cluster.New(config, func(line []byte) {
+			if follower.See(line); !engine.IsEvent(line, followed) {
 				return
 			}
 			e, _ := event.Decode(line)

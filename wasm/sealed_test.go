@@ -12,12 +12,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/exercises"
-	"quorumlab/internal/test/rotation"
-	"quorumlab/lab"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/test/simtest"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // sealedGrace is the time that a workshop server allows for the end of a sealed task.
@@ -37,12 +37,12 @@ func asSealedTask(t *testing.T, e *exercises.Exercise) *exercises.Exercise {
 }
 
 // sealedCase plays a script as a sealed task, which must end with a verdict that is accepted.
-func sealedCase(name string, task *exercises.Exercise, script string, accept func(*judge.Verdict) bool) attemptCase {
+func sealedCase(name string, task *exercises.Exercise, script string, accept func(*engine.Verdict) bool) attemptCase {
 	return attemptCase{
 		name:    name,
 		grace:   sealedGrace,
 		forSeed: func(uint64) (*exercises.Exercise, string) { return task, script },
-		problem: func(v *judge.Verdict) string {
+		problem: func(v *engine.Verdict) string {
 			if v.Complete && accept(v) {
 				return ""
 			}
@@ -51,8 +51,8 @@ func sealedCase(name string, task *exercises.Exercise, script string, accept fun
 	}
 }
 
-func earns(points int) func(*judge.Verdict) bool {
-	return func(v *judge.Verdict) bool { return v.Points == points }
+func earns(points int) func(*engine.Verdict) bool {
+	return func(v *engine.Verdict) bool { return v.Points == points }
 }
 
 func TestSealedTaskOnACluster(t *testing.T) {
@@ -88,7 +88,7 @@ func TestSealedTaskRefusesInputsThatCannotBeGraded(t *testing.T) {
 	text, _ := json.Marshal(spec)
 	synctest.Test(t, func(t *testing.T) {
 		output := ""
-		w, err := lab.New(spec.World, func(line []byte) {
+		w, err := cluster.New(spec.World, func(line []byte) {
 			if e, _ := event.Decode(line); e.Type == event.Output {
 				output += e.Text
 			}
@@ -138,7 +138,7 @@ func TestSealedIncident_slow(t *testing.T) {
 
 // An exam can include any exercise that is done at the shell.
 func TestSealedExercises_slow(t *testing.T) {
-	if rotation.Round() == 0 {
+	if simtest.Round() == 0 {
 		t.Skip("`make prove` plays every exercise and incident as a sealed task")
 	}
 	_, causes, err := exercises.OnCall(nil)
@@ -151,7 +151,7 @@ func TestSealedExercises_slow(t *testing.T) {
 			continue
 		}
 		task := asSealedTask(t, e)
-		cases = append(cases, sealedCase(e.ID+"/solution", task, e.Solution, func(v *judge.Verdict) bool { return v.Passed }))
+		cases = append(cases, sealedCase(e.ID+"/solution", task, e.Solution, func(v *engine.Verdict) bool { return v.Passed }))
 		cases = append(cases, sealedCase(e.ID+"/nothing", task, "true", earns(0)))
 	}
 	checkAttempts(t, 1, cases)

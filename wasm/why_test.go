@@ -14,11 +14,11 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/plainjson"
-	"quorumlab/internal/test/rotation"
-	"quorumlab/lab"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/readable"
+	"quorumlab/internal/test/simtest"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -30,14 +30,14 @@ func whyRun(t *testing.T, spec grader.Spec, lines ...string) []event.Event {
 
 // playLines is whyRun with a choice of the mock exam. It also returns logs and completions.
 func playLines(t *testing.T, spec grader.Spec, inExam bool, lines ...string) (events []event.Event) {
-	compiled, err := plainjson.Marshal(spec) // the player undoes HTML escapes before the hash is checked
+	compiled, err := readable.MarshalJSON(spec) // the player undoes HTML escapes before the hash is checked
 	if err != nil {
 		t.Fatal(err)
 	}
 	input, _ := json.Marshal(exerciseInput{
 		Type: "exercise", ID: spec.ID, SHA256: fmt.Sprintf("%x", sha256.Sum256(compiled)), Spec: compiled, Exam: inExam,
 	})
-	const patience = int(10 * time.Minute / lab.Tick)
+	const patience = int(10 * time.Minute / cluster.Tick)
 	request, _ := json.Marshal(job{
 		World: spec.World, Seed: 1, Exercise: input, Lines: lines, BootTicks: patience, LineTicks: patience,
 		Keep: []string{"why", "hint", "output", "error", "log", "completion"},
@@ -157,7 +157,7 @@ func TestWhyFindsEveryIncidentCause_slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	for i, cause := range byCause {
-		variant := rotation.Pick(cause.Variants, i)
+		variant := simtest.Pick(cause.Variants, i)
 		t.Run(cause.ID, func(t *testing.T) {
 			t.Parallel()
 			want, text, found := incidentCauses[cause.ID], "", false

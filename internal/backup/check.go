@@ -1,6 +1,11 @@
-// Package dbcheck checks an etcd snapshot or database without restoring it, and describes what it contains. It retains
+// Package backup checks an etcd snapshot or database without restoring it, and describes what it contains. It retains
 // no values, so its memory grows only with the number of keys and with the largest page.
-package dbcheck
+//
+// [Extract] first finds the snapshot in an archive. The CLI imports this package, and the page runs it in tools.wasm,
+// in a Worker that exists for one file. The package bolt, below it, is the file format, which the simulation uses too.
+//
+// May import: internal/etcdversion, internal/readable.
+package backup
 
 import (
 	"bytes"
@@ -13,7 +18,7 @@ import (
 	"io"
 	"strings"
 
-	"quorumlab/internal/bolt"
+	"quorumlab/internal/backup/bolt"
 	"quorumlab/internal/etcdversion"
 )
 

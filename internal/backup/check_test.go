@@ -1,4 +1,4 @@
-package dbcheck
+package backup
 
 import (
 	"bytes"
@@ -18,10 +18,10 @@ import (
 	"testing"
 	"unicode"
 
-	"quorumlab/internal/bolt"
-	"quorumlab/internal/test/rotation"
-	"quorumlab/lab/api"
-	"quorumlab/lab/snapfile"
+	"quorumlab/internal/backup/bolt"
+	"quorumlab/internal/test/simtest"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 const page = bolt.PageBytes
@@ -354,7 +354,7 @@ func TestDamageRevealsNoValue(t *testing.T) {
 	if r := check(t, good); !r.Intact || kinds(r.Warnings) != "auth alarm unencrypted-secrets" || !r.AuthEnabled || r.Users != 1 {
 		t.Fatal(output(r))
 	}
-	from, to := rotation.Seeds(0, 500, 20_000)
+	from, to := simtest.Seeds(0, 500, 20_000)
 	for seed := from; seed < to; seed++ {
 		file, random := bytes.Clone(good[:len(good)-sha256.Size]), rand.New(rand.NewPCG(uint64(seed), 0))
 		file[2*page+random.IntN(len(file)-2*page)] = byte(random.Uint32())

@@ -1,4 +1,4 @@
-package dbcheck
+package backup
 
 // liveKeys is a hash table with linear probing. With millions of keys, the check mostly waits for memory, and this
 // needs one access for each record where a map needs several. Its zero value is empty.

@@ -1,4 +1,4 @@
-package dbcheck
+package backup
 
 import (
 	"bytes"
@@ -10,8 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/internal/bolt"
-	"quorumlab/internal/unpack"
+	"quorumlab/internal/backup/bolt"
 )
 
 // Others collects what an archive has in addition to the snapshot. An entry causes a warning unless it is known to be
@@ -31,7 +30,7 @@ type traits struct {
 }
 
 // Inspect is for unpack.Options.
-func (o *Others) Inspect(e unpack.Other) {
+func (o *Others) Inspect(e OtherFile) {
 	var t traits
 	sum := sha256.New()
 	var storedSum []byte
@@ -59,20 +58,20 @@ func (o *Others) Inspect(e unpack.Other) {
 	if isMetadata(name) && !t.exposes() {
 		return
 	}
-	o.all.add(e.Entry)
-	o.secrets.addIf(t.secrets, e.Entry)
-	o.encryptionKeys.addIf(t.encryptionKey, e.Entry)
-	o.privateKeys.addIf(t.privateKey, e.Entry)
+	o.all.add(e.ArchiveEntry)
+	o.secrets.addIf(t.secrets, e.ArchiveEntry)
+	o.encryptionKeys.addIf(t.encryptionKey, e.ArchiveEntry)
+	o.privateKeys.addIf(t.privateKey, e.ArchiveEntry)
 	switch {
 	case e.Snapshot:
-		o.truncated.addIf(t.bytes < t.databaseBytes, e.Entry)
+		o.truncated.addIf(t.bytes < t.databaseBytes, e.ArchiveEntry)
 		endsWithSum := t.bytes == t.databaseBytes+sha256.Size
-		o.changed.addIf(endsWithSum && !bytes.Equal(sum.Sum(nil), storedSum), e.Entry)
+		o.changed.addIf(endsWithSum && !bytes.Equal(sum.Sum(nil), storedSum), e.ArchiveEntry)
 	case isRaftLog(name):
-		o.wal.add(e.Entry)
+		o.wal.add(e.ArchiveEntry)
 	case e.Reported || t.exposes():
 	case t.binary || !isDocument(name):
-		o.unknown.add(e.Entry)
+		o.unknown.add(e.ArchiveEntry)
 	}
 }
 
@@ -167,7 +166,7 @@ func isDocument(name string) bool {
 }
 
 // AddArchive adds the warnings about the archive that the snapshot was in, if any.
-func (r *Report) AddArchive(found unpack.Found, o *Others) {
+func (r *Report) AddArchive(found Found, o *Others) {
 	const checkJob = "If an entry should be a backup, check it separately, and check the job that wrote it."
 	r.otherEntries = o.all
 	if found.Note != "" {
@@ -198,22 +197,22 @@ func (r *Report) AddArchive(found unpack.Found, o *Others) {
 
 // nameList counts entries, and retains the newest few. Where times are equal, names usually end in a time.
 type nameList struct {
-	newest []unpack.Entry
+	newest []ArchiveEntry
 	total  int64
 }
 
 const maxNames = 10
 
-func (l *nameList) add(e unpack.Entry) {
+func (l *nameList) add(e ArchiveEntry) {
 	l.total++
 	l.newest = append(l.newest, e)
-	slices.SortFunc(l.newest, func(a, b unpack.Entry) int {
+	slices.SortFunc(l.newest, func(a, b ArchiveEntry) int {
 		return cmp.Or(cmp.Compare(b.Modified, a.Modified), cmp.Compare(b.Name, a.Name))
 	})
 	l.newest = l.newest[:min(len(l.newest), maxNames)]
 }
 
-func (l *nameList) addIf(condition bool, e unpack.Entry) {
+func (l *nameList) addIf(condition bool, e ArchiveEntry) {
 	if condition {
 		l.add(e)
 	}

@@ -1,4 +1,4 @@
-package dbcheck
+package backup
 
 import (
 	"archive/tar"
@@ -8,8 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/unpack"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 // checkTar checks the first entry of a tar file. Its arguments are pairs of a name and a content.
@@ -23,8 +22,8 @@ func checkTar(t *testing.T, entries ...string) *Report {
 	}
 	_ = w.Close()
 	var others Others
-	options := unpack.Options{Limit: 1 << 20, Entry: entries[0], Inspect: others.Inspect}
-	found, err := unpack.Extract(t.Context(), &snapshot, bytes.NewReader(archive.Bytes()), int64(archive.Len()), options)
+	options := ExtractOptions{Limit: 1 << 20, Entry: entries[0], Inspect: others.Inspect}
+	found, err := Extract(t.Context(), &snapshot, bytes.NewReader(archive.Bytes()), int64(archive.Len()), options)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -116,7 +115,7 @@ func FuzzOtherEntry(f *testing.F) {
 	f.Fuzz(func(t *testing.T, name, content string) {
 		var others Others
 		for _, isSnapshot := range []bool{false, true} {
-			others.Inspect(unpack.Other{Entry: unpack.Entry{Name: name}, Snapshot: isSnapshot, Content: strings.NewReader(content)})
+			others.Inspect(OtherFile{ArchiveEntry: ArchiveEntry{Name: name}, Snapshot: isSnapshot, Content: strings.NewReader(content)})
 		}
 	})
 }

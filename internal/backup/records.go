@@ -1,4 +1,4 @@
-package dbcheck
+package backup
 
 import (
 	"cmp"
@@ -13,7 +13,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/internal/bolt"
+	"quorumlab/internal/backup/bolt"
 	"quorumlab/internal/readable"
 )
 

@@ -1,4 +1,4 @@
-package dbcheck
+package backup
 
 import (
 	"cmp"

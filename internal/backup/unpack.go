@@ -1,6 +1,4 @@
-// Package unpack finds an etcd snapshot in a compressed file, or in a tar or zip file. It recognizes formats and
-// snapshots by their content. An entry's name is only ever text, never a path. Memory and work are bounded for any input.
-package unpack
+package backup
 
 import (
 	"bufio"
@@ -17,12 +15,15 @@ import (
 	"quorumlab/internal/readable"
 )
 
-// Options configure Extract.
-type Options struct {
+// The code in unpack*.go finds an etcd snapshot in a compressed file, or in a tar or zip file. It recognizes formats and
+// snapshots by their content. An entry's name is only ever text, never a path. Memory and work are bounded for any input.
+
+// ExtractOptions configure Extract.
+type ExtractOptions struct {
 	Limit    int64                   // of the snapshot's size, in bytes; required
 	Entry    string                  // selects one of several snapshots, by the name that an Error listed
 	Progress func(done, total int64) // in bytes of the archive; optional
-	Inspect  func(Other)             // receives every other entry that has content and can be opened; optional
+	Inspect  func(OtherFile)         // receives every other entry that has content and can be opened; optional
 }
 
 // Found describes the snapshot that Extract found.
@@ -33,36 +34,36 @@ type Found struct {
 	Note   string `json:"note,omitempty"` // names other entries that could be backups, but could not be read
 }
 
-// Entry is a file in an archive.
-type Entry struct {
+// ArchiveEntry is a file in an archive.
+type ArchiveEntry struct {
 	Name     string `json:"name"`               // printable and unique; "outer/inner" in a nested archive
 	Bytes    int64  `json:"bytes"`              // as the archive lists it
 	Modified string `json:"modified,omitempty"` // to the minute
 }
 
-// Kind is the reason for an Error.
-type Kind string
+// ExtractKind is the reason for an Error.
+type ExtractKind string
 
 // The reasons for an Error.
 const (
-	Damaged     Kind = "damaged"
-	Unsupported Kind = "unsupported" // a known format that must be unpacked or decrypted first
-	TooLarge    Kind = "too-large"
-	NoSnapshot  Kind = "no-snapshot"
-	Choose      Kind = "choose" // Options.Entry must name one of Error.Entries
+	Damaged     ExtractKind = "damaged"
+	Unsupported ExtractKind = "unsupported" // a known format that must be unpacked or decrypted first
+	TooLarge    ExtractKind = "too-large"
+	NoSnapshot  ExtractKind = "no-snapshot"
+	Choose      ExtractKind = "choose" // Options.Entry must name one of Error.Entries
 )
 
-// Error says why a file yields no snapshot. Its message is printable, and reads well after the file's name and a colon.
-type Error struct {
-	Kind    Kind    `json:"kind"`
-	Message string  `json:"message"`
-	Entries []Entry `json:"entries,omitempty"`
+// ExtractError says why a file yields no snapshot. Its message is printable, and reads well after the file's name and a colon.
+type ExtractError struct {
+	Kind    ExtractKind    `json:"kind"`
+	Message string         `json:"message"`
+	Entries []ArchiveEntry `json:"entries,omitempty"`
 }
 
-func (e *Error) Error() string { return e.Message }
+func (e *ExtractError) Error() string { return e.Message }
 
-func refuse(kind Kind, format string, args ...any) *Error {
-	return &Error{Kind: kind, Message: fmt.Sprintf(format, args...)}
+func refuse(kind ExtractKind, format string, args ...any) *ExtractError {
+	return &ExtractError{Kind: kind, Message: fmt.Sprintf(format, args...)}
 }
 
 const (
@@ -78,7 +79,7 @@ const (
 // Extract writes the snapshot in an archive to dst. If src is not an archive, it writes nothing and returns an empty
 // Format: the caller reads src, which need not be a valid snapshot. After an error, what dst received is unusable.
 // Errors are of type *Error, or come from ctx, src or dst.
-func Extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o Options) (Found, error) {
+func Extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o ExtractOptions) (Found, error) {
 	return extract(ctx, dst, src, size, o, bounds{work: 4*o.Limit + spareBytes, window: maxWindow})
 }
 
@@ -88,13 +89,13 @@ type bounds struct {
 	window uint64 // of a zstd frame
 }
 
-func extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o Options, b bounds) (Found, error) {
-	s := &search{Options: o, bounds: b, ctx: ctx, dst: dst, names: map[string]int{}}
+func extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o ExtractOptions, b bounds) (Found, error) {
+	s := &search{ExtractOptions: o, bounds: b, ctx: ctx, dst: dst, names: map[string]int{}}
 	s.left = b.work + 3*size
 	s.spare = b.work
 	s.Entry = withoutDot(s.Entry)
 	s.src = &source{search: s, file: src, size: size}
-	err := s.stream(io.NewSectionReader(s.src, 0, size), Entry{Bytes: size}, 0)
+	err := s.stream(io.NewSectionReader(s.src, 0, size), ArchiveEntry{Bytes: size}, 0)
 	if err := s.outcome(err); err != nil {
 		return Found{}, err
 	}
@@ -105,7 +106,7 @@ func extract(ctx context.Context, dst io.Writer, src io.ReaderAt, size int64, o 
 // search is one pass over an archive. It writes the first snapshot that matches, and continues to the end, because
 // other snapshots and gzip's checksum come later.
 type search struct {
-	Options
+	ExtractOptions
 	bounds
 	ctx     context.Context
 	src     *source
@@ -119,22 +120,22 @@ type search struct {
 	spare   int64 // further work, for Options.Inspect
 	entries int
 
-	snapshots []Entry
+	snapshots []ArchiveEntry
 	names     map[string]int // how many snapshots have each name
 	selected  bool
 	found     Found
 
-	fatal  error  // ends the search
-	failed *Error // concerns the selected snapshot, or an archive around it
-	unread *Error // the first entry that could not be read, and so could hold a snapshot
-	asked  *Error // why the entry that Options.Entry names is not a snapshot
+	fatal  error         // ends the search
+	failed *ExtractError // concerns the selected snapshot, or an archive around it
+	unread *ExtractError // the first entry that could not be read, and so could hold a snapshot
+	asked  *ExtractError // why the entry that Options.Entry names is not a snapshot
 
 	noted   []string // why the first few entries were skipped
 	skipped int
 }
 
 // skip records an entry that yields no snapshot, but could have been meant as one.
-func (s *search) skip(e Entry, why *Error) {
+func (s *search) skip(e ArchiveEntry, why *ExtractError) {
 	if why.Kind != NoSnapshot {
 		s.unread = cmp.Or(s.unread, why)
 	}
@@ -156,14 +157,14 @@ func (s *search) note() string {
 
 // outcome decides what the caller must hear first. err concerns the file as a whole.
 func (s *search) outcome(err error) error {
-	var limit *Error
+	var limit *ExtractError
 	switch {
 	case errors.As(s.fatal, &limit) && s.failed != nil:
 		return s.failed
 	case s.fatal != nil:
 		return s.fatal
 	case err != nil:
-		return explain(err, Entry{})
+		return explain(err, ArchiveEntry{})
 	case s.Entry != "" && s.found.Entry == "" && (s.found.Format == "" || isCompression(s.found.Format)):
 		return refuse(NoSnapshot, "it is not a tar or zip file, so it has no entry %s", readable.Text(s.Entry))
 	case s.found.Format == "":
@@ -177,9 +178,9 @@ func (s *search) outcome(err error) error {
 	case len(s.snapshots) == 0:
 		return refuse(NoSnapshot, "this %s file contains no etcd snapshot or database", s.found.Format)
 	case !s.selected:
-		return &Error{Choose, "it contains no snapshot named " + readable.Text(s.Entry), s.snapshots}
+		return &ExtractError{Choose, "it contains no snapshot named " + readable.Text(s.Entry), s.snapshots}
 	case s.Entry == "" && len(s.snapshots) > 1:
-		return &Error{Choose, fmt.Sprintf("it contains %d snapshots", len(s.snapshots)), s.snapshots}
+		return &ExtractError{Choose, fmt.Sprintf("it contains %d snapshots", len(s.snapshots)), s.snapshots}
 	case s.failed != nil:
 		return s.failed
 	}
@@ -187,7 +188,7 @@ func (s *search) outcome(err error) error {
 }
 
 // stream searches the content of the file (at depth 0), of an entry, or of a layer of compression.
-func (s *search) stream(r io.Reader, e Entry, depth int) error {
+func (s *search) stream(r io.Reader, e ArchiveEntry, depth int) error {
 	if depth > maxDepth {
 		return refuse(Unsupported, "%s has too many archives within each other; unpack it first", e.subject())
 	}
@@ -219,7 +220,7 @@ func (s *search) stream(r io.Reader, e Entry, depth int) error {
 		return s.snapshot(in, e)
 	case err == nil || err == io.EOF:
 		failed := e.failedBackup(len(head) == 0)
-		unread := s.inspect(Other{Entry: e, Reported: failed != nil, Content: in})
+		unread := s.inspect(OtherFile{ArchiveEntry: e, Reported: failed != nil, Content: in})
 		return cmp.Or(failed, unread)
 	}
 	return err
@@ -227,7 +228,7 @@ func (s *search) stream(r io.Reader, e Entry, depth int) error {
 
 // failedBackup returns an error for an entry that is not a snapshot, if a failed backup job could have left it. Only
 // this warning depends on a name. Hidden files are markers, or the metadata of macOS.
-func (e Entry) failedBackup(empty bool) error {
+func (e ArchiveEntry) failedBackup(empty bool) error {
 	name := strings.ToLower(e.Name[strings.LastIndexAny(e.Name, `/\`)+1:])
 	switch {
 	case name == "" || name[0] == '.':
@@ -243,8 +244,8 @@ func (e Entry) failedBackup(empty bool) error {
 }
 
 // entry searches a file in an archive. An error in it does not end the search, which may find a usable snapshot.
-func (s *search) entry(open func() (io.Reader, error), parent Entry, name string, size int64, modified time.Time, depth int) {
-	e := Entry{Name: readable.Text(cmp.Or(withoutDot(name), "(unnamed)")), Bytes: size}
+func (s *search) entry(open func() (io.Reader, error), parent ArchiveEntry, name string, size int64, modified time.Time, depth int) {
+	e := ArchiveEntry{Name: readable.Text(cmp.Or(withoutDot(name), "(unnamed)")), Bytes: size}
 	if parent.Name != "" {
 		e.Name = parent.Name + "/" + e.Name
 	}
@@ -276,7 +277,7 @@ func withoutDot(name string) string {
 }
 
 // snapshot lists a snapshot, and writes it if it is the one to extract.
-func (s *search) snapshot(in io.Reader, e Entry) error {
+func (s *search) snapshot(in io.Reader, e ArchiveEntry) error {
 	if len(s.snapshots) == maxSnapshots {
 		return s.stop(refuse(TooLarge, "it contains more than %d snapshots; unpack the one that you need", maxSnapshots))
 	}
@@ -290,7 +291,7 @@ func (s *search) snapshot(in io.Reader, e Entry) error {
 	case s.selected && s.Entry == "": // the caller must choose first
 		return nil
 	case s.Entry != "" && s.Entry != e.Name:
-		return s.inspect(Other{Entry: e, Snapshot: true, Content: in})
+		return s.inspect(OtherFile{ArchiveEntry: e, Snapshot: true, Content: in})
 	}
 	s.selected, s.found.Entry = true, e.Name
 	var err error
@@ -302,7 +303,7 @@ func (s *search) snapshot(in io.Reader, e Entry) error {
 	return cmp.Or(s.checkSize(e, s.found.Bytes+more), err)
 }
 
-func (s *search) checkSize(e Entry, size int64) error {
+func (s *search) checkSize(e ArchiveEntry, size int64) error {
 	switch {
 	case size <= s.Limit:
 		return nil
@@ -312,7 +313,7 @@ func (s *search) checkSize(e Entry, size int64) error {
 	return refuse(TooLarge, "%s unpacks to more than the limit of %s", e.subject(), readable.Bytes(s.Limit))
 }
 
-func (e Entry) subject() string {
+func (e ArchiveEntry) subject() string {
 	if e.Name == "" {
 		return "it"
 	}

@@ -1,4 +1,4 @@
-package unpack
+package backup
 
 import (
 	"archive/tar"
@@ -16,7 +16,7 @@ import (
 
 const tarBlock = 512
 
-func (s *search) tar(in *bufio.Reader, parent Entry, depth int) error {
+func (s *search) tar(in *bufio.Reader, parent ArchiveEntry, depth int) error {
 	for r := tar.NewReader(in); ; {
 		h, err := r.Next()
 		switch {
@@ -63,7 +63,7 @@ func (s *search) zip() error {
 		}
 		if f.UncompressedSize64 > 0 || f.Mode().IsRegular() {
 			size := int64(min(f.UncompressedSize64, 1<<53)) // the largest integer that is exact in JavaScript
-			s.entry(func() (io.Reader, error) { return openZipped(f) }, Entry{}, f.Name, size, f.Modified, 0)
+			s.entry(func() (io.Reader, error) { return openZipped(f) }, ArchiveEntry{}, f.Name, size, f.Modified, 0)
 		}
 	}
 	return nil
@@ -79,8 +79,8 @@ func openZipped(f *zip.File) (io.Reader, error) {
 }
 
 // explain turns an error of the archive packages into plain words.
-func explain(err error, e Entry) *Error {
-	var refused *Error
+func explain(err error, e ArchiveEntry) *ExtractError {
+	var refused *ExtractError
 	var corrupt flate.CorruptInputError
 	switch {
 	case errors.As(err, &refused):

@@ -1,4 +1,4 @@
-package unpack
+package backup
 
 import (
 	"bufio"
@@ -13,7 +13,7 @@ import (
 )
 
 // decompress searches what a layer of compression contains.
-func (s *search) decompress(f format, in *bufio.Reader, e Entry, depth int) error {
+func (s *search) decompress(f format, in *bufio.Reader, e ArchiveEntry, depth int) error {
 	var r io.Reader
 	var err error
 	switch f {

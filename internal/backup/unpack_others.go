@@ -1,13 +1,13 @@
-package unpack
+package backup
 
 import (
 	"errors"
 	"io"
 )
 
-// Other is an entry that is not the extracted snapshot.
-type Other struct {
-	Entry
+// OtherFile is an entry that is not the extracted snapshot.
+type OtherFile struct {
+	ArchiveEntry
 	Snapshot bool      // it starts like a database
 	Reported bool      // Found.Note names it
 	Content  io.Reader // decompressed, and valid only during the call
@@ -18,7 +18,7 @@ var errNotSearched = errors.New("not searched")
 // inspect passes an entry to Options.Inspect, and returns the error that ended its content early.
 //
 // The reading is paid from s.spare and not from s.left, so that it cannot make the search for the snapshot fail.
-func (s *search) inspect(other Other) error {
+func (s *search) inspect(other OtherFile) error {
 	if s.Inspect == nil || other.Name == "" {
 		return nil
 	}

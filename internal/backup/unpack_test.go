@@ -1,4 +1,4 @@
-package unpack
+package backup
 
 import (
 	"archive/tar"
@@ -239,7 +239,7 @@ func examples(t testing.TB) []example {
 
 func extractBytes(file []byte, entry string) ([]byte, Found, error) {
 	var out bytes.Buffer
-	options := Options{Limit: testLimit, Entry: entry, Inspect: func(o Other) { _, _ = io.Copy(io.Discard, o.Content) }}
+	options := ExtractOptions{Limit: testLimit, Entry: entry, Inspect: func(o OtherFile) { _, _ = io.Copy(io.Discard, o.Content) }}
 	found, err := extract(context.Background(), &out, bytes.NewReader(file), int64(len(file)), options, bounds{testWork, testWindow})
 	return out.Bytes(), found, err
 }
@@ -248,7 +248,7 @@ func TestExtract(t *testing.T) {
 	for _, test := range examples(t) {
 		out, found, err := extractBytes(test.file, test.entry)
 		got := fmt.Sprintln(found.Format, found.Entry, found.Note)
-		if refused, ok := err.(*Error); ok {
+		if refused, ok := err.(*ExtractError); ok {
 			got = fmt.Sprintf("%s: %s", refused.Kind, refused)
 		} else if err != nil || !bytes.Equal(out, database('a')) || found.Bytes != int64(len(out)) {
 			t.Errorf("%s: %d bytes, %+v, %v", test.name, len(out), found, err)
@@ -271,8 +271,8 @@ func TestOtherFilesAreLeftToTheCaller(t *testing.T) {
 func TestChoicesAreListed(t *testing.T) {
 	secondMetaOnly := slices.Concat(make([]byte, 4096), database('b'))
 	_, _, err := extractBytes(zipOf(file{"a", database('a')}, file{"b", secondMetaOnly}), "")
-	want := []Entry{{"a", 16416, "2026-03-01 02:30"}, {"b", 20512, "2026-03-01 02:30"}}
-	if refused, ok := err.(*Error); !ok || !slices.Equal(refused.Entries, want) {
+	want := []ArchiveEntry{{"a", 16416, "2026-03-01 02:30"}, {"b", 20512, "2026-03-01 02:30"}}
+	if refused, ok := err.(*ExtractError); !ok || !slices.Equal(refused.Entries, want) {
 		t.Errorf("%#v", err)
 	}
 }
@@ -283,7 +283,7 @@ func (broken) Write([]byte) (int, error)         { return 0, os.ErrPermission }
 func (broken) ReadAt([]byte, int64) (int, error) { return 0, os.ErrPermission }
 
 func TestErrorsOfTheCallerAreNotDamage(t *testing.T) {
-	archive, o := bytes.NewReader(zipOf(file{"a", database('a')})), Options{Limit: testLimit}
+	archive, o := bytes.NewReader(zipOf(file{"a", database('a')})), ExtractOptions{Limit: testLimit}
 	if _, err := Extract(t.Context(), broken{}, archive, archive.Size(), o); err != os.ErrPermission {
 		t.Errorf("writing: %v", err)
 	}
@@ -325,7 +325,7 @@ func TestZstdWindowsAreBounded(t *testing.T) {
 	} {
 		var before, after runtime.MemStats
 		runtime.ReadMemStats(&before)
-		_, err := Extract(t.Context(), io.Discard, bytes.NewReader(test.file), int64(len(test.file)), Options{Limit: testLimit})
+		_, err := Extract(t.Context(), io.Discard, bytes.NewReader(test.file), int64(len(test.file)), ExtractOptions{Limit: testLimit})
 		runtime.ReadMemStats(&after)
 		if used := (after.TotalAlloc - before.TotalAlloc) >> 20; (err == nil) != test.opens || used > test.mostMiB {
 			t.Errorf("%s: %d MiB, %v", name, used, err)
@@ -359,7 +359,7 @@ func FuzzExtract(f *testing.F) {
 			t.Errorf("the heap grew to %d MiB", after.HeapSys>>20)
 		}
 		text := found.Entry + found.Note
-		var refused *Error
+		var refused *ExtractError
 		switch {
 		case len(out) > testLimit:
 			t.Errorf("wrote %d bytes", len(out))

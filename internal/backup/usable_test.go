@@ -1,4 +1,4 @@
-package dbcheck
+package backup
 
 import (
 	"bytes"
@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 func TestGapsInTheHistory(t *testing.T) {

@@ -1,4 +1,6 @@
 // Package console has the exit statuses, progress lines and recording files that commands share.
+//
+// May import: internal/course/content, internal/saved.
 package console
 
 import (
@@ -8,7 +10,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 // ProgressEvery is how often progress is told.

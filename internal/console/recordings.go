@@ -6,8 +6,8 @@ import (
 	"os"
 	"time"
 
+	"quorumlab/internal/saved"
 	"quorumlab/lab/recording"
-	"quorumlab/server/saved"
 )
 
 // WriteRecording writes only what [ReadRecording] accepts. Of a run that is over the limits of a recording, it writes the

@@ -2,6 +2,8 @@
 //
 // Administrators run maintenance commands as root while the server runs as another user, so
 // a file or directory that root creates here gets the owner of its parent directory.
+//
+// May import: nothing.
 package datadir
 
 import (

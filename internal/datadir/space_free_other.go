@@ -1,8 +1,8 @@
 //go:build !(linux || darwin || freebsd || windows)
 
-package diskspace
+package datadir
 
 import "errors"
 
-// Free is not available on this system.
-func Free(string) (int64, error) { return 0, errors.ErrUnsupported }
+// FreeSpace is not available on this system.
+func FreeSpace(string) (int64, error) { return 0, errors.ErrUnsupported }

@@ -1,11 +1,11 @@
 //go:build linux || darwin || freebsd
 
-package diskspace
+package datadir
 
 import "syscall"
 
 // Free returns the bytes that an unprivileged process can still write under dir.
-func Free(dir string) (int64, error) {
+func FreeSpace(dir string) (int64, error) {
 	var stat syscall.Statfs_t
 	if err := syscall.Statfs(dir, &stat); err != nil {
 		return 0, err

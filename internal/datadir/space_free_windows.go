@@ -1,9 +1,9 @@
-package diskspace
+package datadir
 
 import "golang.org/x/sys/windows"
 
 // Free returns the bytes that this process can still write under dir.
-func Free(dir string) (int64, error) {
+func FreeSpace(dir string) (int64, error) {
 	path, err := windows.UTF16PtrFromString(dir)
 	if err != nil {
 		return 0, err

@@ -1,5 +1,4 @@
-// Package diskspace measures free disk space and sets some aside for emergencies.
-package diskspace
+package datadir
 
 import (
 	"crypto/rand"
@@ -7,6 +6,8 @@ import (
 	"io"
 	"os"
 )
+
+// The code in space*.go measures free disk space and sets some aside for emergencies.
 
 // ReserveBytes is the size of a [Reserve].
 const ReserveBytes = 8 << 20

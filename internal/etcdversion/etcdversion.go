@@ -1,4 +1,6 @@
 // Package etcdversion identifies the etcd releases that the lab models. Behavior depends on the minor version only.
+//
+// May import: nothing.
 package etcdversion
 
 import (

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/internal/sitespec"
+	"quorumlab/internal/layout/sitespec"
 )
 
 // Flag is one setting of a layout, as on the command line and in a link.

@@ -3,6 +3,10 @@
 //
 // The package does not simulate. A host runs each [Trial] in the lab and calls [Test] with the results, so the CLI, the
 // page (through tools.wasm) and the comparison with real etcd all share it.
+//
+// A trial is a seed and a few typed lines around `lab measure`, so every row opens as the run that was measured.
+//
+// May import: lab/recording.
 package layout
 
 import (
@@ -13,7 +17,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/internal/sitespec"
+	"quorumlab/internal/layout/sitespec"
 	"quorumlab/lab/recording"
 )
 

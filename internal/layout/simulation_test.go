@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"quorumlab/internal/layout"
-	"quorumlab/internal/test/realetcd/labrun"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/realetcd"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/simtest/native"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // player runs a trial in the simulation.
@@ -21,9 +21,11 @@ type player func(layout.Trial) []layout.Measurement
 func simulate(t *testing.T, seed uint64, check func(run player, seed uint64) (problems []string)) {
 	t.Helper()
 	native.Check(t, seed, func(start native.Starter, seed uint64) (problems []string) {
-		begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
+		begin := func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
+			return start(o.World, o.Seed, see)
+		}
 		run := func(trial layout.Trial) []layout.Measurement {
-			measured, err := labrun.Measure(begin, trial)
+			measured, err := realetcd.MeasureInLab(begin, trial)
 			if err != nil {
 				problems = append(problems, err.Error())
 			}
@@ -61,7 +63,7 @@ func randomLayout(random *rand.Rand) layout.Layout {
 
 // The cluster is writable after a site loss exactly if a majority remains, and then from every site that has a member.
 func TestSiteLossesFollowQuorumArithmetic(t *testing.T) {
-	from, to := rotation.Seeds(0, 20, 200)
+	from, to := simtest.Seeds(0, 20, 200)
 	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			l := randomLayout(rand.New(rand.NewPCG(uint64(seed), 0)))

@@ -1,8 +1,4 @@
-// Package safecsv writes every CSV file that the project exports, so that no spreadsheet finds a formula in one.
-//
-// Where the decimal mark is a comma, Excel splits lines at semicolons, and ignores quotes in the middle of a line.
-// What follows a semicolon, a tab or a line break in a cell can therefore become a cell too.
-package safecsv
+package readable
 
 import (
 	"encoding/csv"
@@ -12,12 +8,17 @@ import (
 	"unicode"
 )
 
-// Format is how a file begins and how its lines end.
-type Format int
+// This file writes every CSV file that the project exports, so that no spreadsheet finds a formula in one.
+//
+// Where the decimal mark is a comma, Excel splits lines at semicolons, and ignores quotes in the middle of a line.
+// What follows a semicolon, a tab or a line break in a cell can therefore become a cell too.
+
+// CSVFormat is how a file begins and how its lines end.
+type CSVFormat int
 
 const (
 	// Plain is for scripts, and can be written a row at a time.
-	Plain Format = iota
+	Plain CSVFormat = iota
 	// Excel has CRLF, and the byte order mark by which Excel recognizes UTF-8.
 	Excel
 )
@@ -32,9 +33,9 @@ var (
 	harmless = regexp.MustCompile(`^-(\d+(\.\d+)?)?$`)
 )
 
-// Write writes rows. It replaces control characters with spaces, and puts an apostrophe before anything that could
+// WriteCSV writes rows. It replaces control characters with spaces, and puts an apostrophe before anything that could
 // start a formula.
-func Write(w io.Writer, format Format, rows ...[]string) error {
+func WriteCSV(w io.Writer, format CSVFormat, rows ...[]string) error {
 	out := csv.NewWriter(w)
 	if format == Excel {
 		out.UseCRLF = true
@@ -66,8 +67,8 @@ func spaceForControl(r rune) rune {
 	return r
 }
 
-// Unguard removes the apostrophes that [Write] has added to a cell.
-func Unguard(cell string) string {
+// UnguardCell removes the apostrophes that [WriteCSV] has added to a cell.
+func UnguardCell(cell string) string {
 	if !strings.Contains(cell, "'") { // much faster than the expression, and true of most cells
 		return cell
 	}

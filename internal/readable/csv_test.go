@@ -1,4 +1,4 @@
-package safecsv
+package readable
 
 import (
 	"strings"
@@ -30,7 +30,7 @@ func TestNothingBecomesAFormula(t *testing.T) {
 		"-":            "-",
 	} {
 		var out strings.Builder
-		if err := Write(&out, Plain, []string{"x", cell}); err != nil || out.String() != "x,"+want+"\n" {
+		if err := WriteCSV(&out, Plain, []string{"x", cell}); err != nil || out.String() != "x,"+want+"\n" {
 			t.Errorf("%q: got %q, %v; want %q", cell, &out, err, want)
 		}
 	}
@@ -38,7 +38,7 @@ func TestNothingBecomesAFormula(t *testing.T) {
 
 func TestANumberDoesNotMakeAFormulaOfItsLine(t *testing.T) {
 	var out strings.Builder
-	if err := Write(&out, Excel, []string{"-1", "-1"}); err != nil || out.String() != "\ufeff'-1,-1\r\n" {
+	if err := WriteCSV(&out, Excel, []string{"-1", "-1"}); err != nil || out.String() != "\ufeff'-1,-1\r\n" {
 		t.Errorf("got %q, %v", &out, err)
 	}
 }

@@ -1,4 +1,6 @@
-// Package readable formats sizes and untrusted names for a terminal or a page.
+// Package readable writes text for people and their programs: sizes, counts, untrusted names, JSON and CSV.
+//
+// May import: nothing.
 package readable
 
 import (

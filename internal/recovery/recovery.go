@@ -1,5 +1,12 @@
 // Package recovery provides etcd-recover.sh, the script behind the production procedures. The site, the CLI and the lab's
 // mirror all offer the bytes that [Script] returns.
+//
+// A run's plan gathers facts from every host. The steps and the rollback read only those, so an interrupted run
+// continues from its directory. Markers on the hosts say which run is unfinished, and which was the last. Each
+// procedure's page takes its steps from the script, and internal/test/realetcd/procedures runs it with one fault at a
+// time.
+//
+// May import: nothing.
 package recovery
 
 import (

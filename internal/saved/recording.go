@@ -1,4 +1,6 @@
-// Package saved reads recordings as people have saved them. If it cannot, it names the cause.
+// Package saved reads text files and recordings as people have saved them. If it cannot, it names the cause.
+//
+// May import: lab/recording.
 package saved
 
 import (
@@ -9,7 +11,6 @@ import (
 	"fmt"
 	"io"
 
-	"quorumlab/internal/savedtext"
 	"quorumlab/lab/recording"
 )
 
@@ -21,7 +22,7 @@ var ErrLarge = fmt.Errorf("a recording must not exceed %d bytes", recording.MaxB
 var eventStart = []byte(`{"t":`)
 
 // Recording reads a recording as people have it: as text of any kind that
-// [savedtext.Text] knows, after gzip, or with its events behind it, as the page saves a run.
+// [Text] knows, after gzip, or with its events behind it, as the page saves a run.
 func Recording(r io.Reader) (*recording.Recording, error) {
 	data, err := io.ReadAll(io.LimitReader(r, recording.MaxBytes+1))
 	if err != nil {
@@ -41,7 +42,7 @@ func Recording(r io.Reader) (*recording.Recording, error) {
 	if len(bytes.TrimSpace(data)) == 0 {
 		return nil, errors.New("not a recording: the file is empty")
 	}
-	text, err := savedtext.Text(data)
+	text, err := Text(data)
 	if err != nil {
 		return nil, fmt.Errorf("not a recording: %w", err)
 	}

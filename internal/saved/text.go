@@ -1,6 +1,4 @@
-// Package savedtext turns the bytes of a user's file into text. It reads UTF-8, and UTF-16 with a byte order mark.
-// Any other encoding could only be guessed, so it is refused.
-package savedtext
+package saved
 
 import (
 	"bufio"
@@ -14,18 +12,21 @@ import (
 	"golang.org/x/text/transform"
 )
 
+// This file turns the bytes of a user's file into text. It reads UTF-8, and UTF-16 with a byte order mark.
+// Any other encoding could only be guessed, so it is refused.
+
 // Text returns a file's text in UTF-8, without a byte order mark and with "\n" at the end of lines.
 // Its error is an [*Error].
 func Text(data []byte) ([]byte, error) {
-	text, err := io.ReadAll(NewReader(bytes.NewReader(data)))
+	text, err := io.ReadAll(NewTextReader(bytes.NewReader(data)))
 	if err != nil {
 		return nil, err
 	}
 	return text, nil
 }
 
-// NewReader is [Text] for a stream. It returns no part of a line that fails, so that nobody runs half of a command.
-func NewReader(r io.Reader) io.Reader {
+// NewTextReader is [Text] for a stream. It returns no part of a line that fails, so that nobody runs half of a command.
+func NewTextReader(r io.Reader) io.Reader {
 	// The validator comes second, because BOMOverride does not validate what follows UTF-8's mark.
 	decoder := transform.Chain(unicode.BOMOverride(transform.Nop), encoding.UTF8Validator)
 	return &lineReader{decoded: bufio.NewReader(transform.NewReader(r, decoder))}
@@ -55,7 +56,7 @@ func (r *lineReader) nextLine() ([]byte, error) {
 	r.number++
 	switch {
 	case errors.Is(err, encoding.ErrInvalidUTF8) || bytes.Contains(line, []byte{0}): // only binary files and UTF-16 have NUL
-		return nil, &Error{Line: r.number, Cause: "the file is not UTF-8 text; save it as UTF-8"}
+		return nil, &TextError{Line: r.number, Cause: "the file is not UTF-8 text; save it as UTF-8"}
 	case err != nil && err != io.EOF:
 		return nil, err
 	case err == io.EOF && r.number == 1:
@@ -67,10 +68,10 @@ func (r *lineReader) nextLine() ([]byte, error) {
 	return line, err
 }
 
-// Error is text that cannot be read, at a line.
-type Error struct {
+// TextError is text that cannot be read, at a line.
+type TextError struct {
 	Line  int
 	Cause string
 }
 
-func (e *Error) Error() string { return fmt.Sprintf("line %d: %s", e.Line, e.Cause) }
+func (e *TextError) Error() string { return fmt.Sprintf("line %d: %s", e.Line, e.Cause) }

@@ -1,4 +1,4 @@
-package savedtext
+package saved
 
 import (
 	"strings"

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/kube/flags"
+	"quorumlab/lab/cluster/controlplane"
 	"quorumlab/lab/recording"
 )
 
@@ -101,7 +101,7 @@ func TestAPIServerFlags(t *testing.T) {
 		}
 		run("", "kubectl create serviceaccount default; openssl genrsa -out rsa.key")
 		var others []string
-		for _, flag := range flags.Table("kube-apiserver") {
+		for _, flag := range controlplane.FlagTable("kube-apiserver") {
 			effect, listed := flagEffects[flag.Name]
 			if listed != flag.Simulated {
 				t.Errorf("--%s: simulated is %v, but tested for an effect is %v", flag.Name, flag.Simulated, listed)

@@ -1,11 +1,11 @@
-package lab
+package cluster
 
 import (
-	"quorumlab/lab/internal/controlplane"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/internal/explain"
+	"quorumlab/lab/cluster/controlplane"
+	"quorumlab/lab/etcd/etcdproc"
 	"quorumlab/lab/kube/kubeconfig"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/observe/explain"
 )
 
 // NewAuditor returns the grader's means to find what is broken in the cluster.
@@ -19,7 +19,7 @@ type startup struct {
 	etcd *etcdproc.Runtime
 }
 
-func (s startup) Rehearse(machine, name string, next program.Start) (*kubeconfig.Context, error) {
+func (s startup) Rehearse(machine, name string, next shell.ProgramStart) (*kubeconfig.Context, error) {
 	if name == "etcd" {
 		return nil, s.etcd.Rehearse(s.etcd.Node(machine), next)
 	}

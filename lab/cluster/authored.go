@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"context"
@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/shell"
 )
 
 // editing implements shell.Config.Editing. It also records what a modification does to a member's data or disk.

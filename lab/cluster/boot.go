@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"cmp"
@@ -6,17 +6,16 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/cluster/controlplane"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdproc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/controlplane"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/internal/topology"
+	"quorumlab/lab/kube/registry"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/changes"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/registry"
 )
 
 // bootPatience bounds how long the prompt waits for a leader.
@@ -36,13 +35,13 @@ func (w *World) build() (err error) {
 	w.fleet = &machine.Fleet{Net: w.net, Files: w.files, Emit: w.Emit, Fsync: fsync, Sites: w.sites}
 	w.why = w.newExplainer(latency, fsync)
 	w.fleet.Record = &changes.Record{Micros: w.micros, Emit: w.Emit, Added: w.why.Changed}
-	if err := topology.Provision(w.fleet, &w.config); err != nil {
+	if err := provision(w.fleet, &w.config); err != nil {
 		return err
 	}
 	w.kube, err = controlplane.New(controlplane.Environment{
 		Fleet: w.fleet, Emit: w.Emit, Ready: w.Ready, Filled: w.filled, Origin: w.origin, Kubectl: w.kubectl,
 		Follow:  w.why.Follow,
-		Cluster: func() registry.Machines { return topology.Cluster(w.fleet, w.born) },
+		Cluster: func() registry.Machines { return topologyCluster(w.fleet, w.born) },
 	})
 	if err != nil {
 		return err
@@ -134,7 +133,7 @@ func (w *World) writeClusterObjects(ctx context.Context, host string) error {
 	defer etcd.Close()
 	cluster := w.kube.Cluster()
 	objects := cluster.Begin()
-	if err := topology.WriteObjects(ctx, etcd, objects, w.kube.MirrorPods(cluster.Began())); err != nil {
+	if err := writeObjects(ctx, etcd, objects, w.kube.MirrorPods(cluster.Began())); err != nil {
 		return err
 	}
 	return w.kube.PreloadPods(objects)

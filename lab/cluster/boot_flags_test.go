@@ -1,12 +1,12 @@
-package lab
+package cluster
 
 import (
 	"strings"
 	"testing"
 	"testing/synctest"
 
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 func TestRestartBeforeThePromptUsesConfiguredInitialCluster(t *testing.T) {

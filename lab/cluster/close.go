@@ -1,6 +1,6 @@
 //go:build !wasip1
 
-package lab
+package cluster
 
 import "time"
 

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"bytes"
@@ -11,13 +11,13 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/client"
-	"quorumlab/lab/curl"
-	"quorumlab/lab/etcdctl"
-	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/cluster/controlplane"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/curl"
+	"quorumlab/lab/etcd/etcdctl"
+	"quorumlab/lab/etcd/etcdutl"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/controlplane"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // buildShell gives the learner's shell its commands and environment.

@@ -1,9 +1,9 @@
-package lab
+package cluster
 
 import (
 	"testing"
 
-	"quorumlab/lab/condition"
+	"quorumlab/lab/observe/condition"
 )
 
 // Who judges when a tick ends sees what was done between two faults of one line.

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"context"
@@ -8,12 +8,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/condition"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/labctl"
-	"quorumlab/lab/member"
+	"quorumlab/lab/cluster/labctl"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdproc"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/observe/condition"
 )
 
 // This file, with fault.go, is labctl.World: what the `lab` command sees.

@@ -1,11 +1,11 @@
-package lab
+package cluster
 
 import (
 	"strings"
 	"testing"
 
+	"quorumlab/lab/kube/registry"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/registry"
 )
 
 // A world of data has it, on every member, before the learner gets the prompt.

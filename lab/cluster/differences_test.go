@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -8,14 +8,13 @@ import (
 
 	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/golden"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/reference"
-	"quorumlab/lab/kube/flags"
+	"quorumlab/lab/cluster/controlplane"
+	"quorumlab/lab/etcd/etcdconfig"
 )
 
 // The page consists of testdata/differences.md and the flag tables.
 func TestDifferencesPageIsUpToDate(t *testing.T) {
-	intro, err := os.ReadFile("testdata/differences.md")
+	intro, err := os.ReadFile("../testdata/differences.md")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,10 +32,10 @@ func TestDifferencesPageIsUpToDate(t *testing.T) {
 	for _, g := range (&etcdconfig.Config{Version: etcdversion.Newest}).Gates() {
 		gates.add(g.Name, g.Simulated(), "")
 	}
-	for _, f := range flags.Table("kube-apiserver") {
+	for _, f := range controlplane.FlagTable("kube-apiserver") {
 		apiserver.add("--"+f.Name, f.Simulated, f.Note)
 	}
-	golden.Check(t, "../content/reference/differences.md", reference.Page{
+	golden.Check(t, "../../content/reference/differences.md", golden.ReferencePage{
 		Title:   "Differences from a real cluster",
 		Summary: "What the lab simplifies, and which flags of etcd and kube-apiserver it simulates.",
 		Intro:   strings.TrimSpace(string(intro)),

@@ -1,11 +1,11 @@
-package lab
+package cluster
 
 import (
 	"regexp"
 	"strings"
 	"testing"
 
-	"quorumlab/lab/internal/etcdconfig"
+	"quorumlab/lab/etcd/etcdconfig"
 	"quorumlab/lab/recording"
 )
 

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"os"
@@ -12,7 +12,7 @@ import (
 
 // TestEtcdStartsOrRefuses requires the results that the real etcd gave for the configurations in etcd-starts.txt.
 func TestEtcdStartsOrRefuses(t *testing.T) {
-	table, err := os.ReadFile("testdata/etcd-starts.txt")
+	table, err := os.ReadFile("../testdata/etcd-starts.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,15 +1,15 @@
-package lab
+package cluster
 
 import (
 	"cmp"
 	"time"
 
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/explain"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/kube/kubectl"
-	"quorumlab/lab/member"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/observe/explain"
 )
 
 // WhyRules restrict explanations in an exercise.

@@ -1,12 +1,12 @@
-package lab
+package cluster
 
 import (
 	"errors"
 	"path"
 
+	"quorumlab/lab/cluster/labctl"
+	"quorumlab/lab/etcd/tunnel"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tunnel"
-	"quorumlab/lab/labctl"
 )
 
 // clientCredentials are the files under certs/ that a real client needs for TLS.

@@ -1,12 +1,12 @@
-package lab
+package cluster
 
 import (
 	"errors"
 	"fmt"
 	"time"
 
+	"quorumlab/lab/etcd/etcdproc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdproc"
 	"quorumlab/lab/network"
 )
 

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"bufio"
@@ -12,10 +12,10 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/member"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // sh runs a script at the workstation while time passes.
@@ -62,7 +62,7 @@ type recorded struct {
 
 func readRecorded(t *testing.T, name string) (header recorded, steps []recorded) {
 	t.Helper()
-	f, err := os.Open("testdata/etcd/" + name + ".jsonl")
+	f, err := os.Open("../testdata/etcd/" + name + ".jsonl")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,17 +1,16 @@
-package lab
+package cluster
 
 import (
 	"context"
 	"errors"
 	"fmt"
 
-	"quorumlab/lab/condition"
+	"quorumlab/lab/cluster/labctl"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/workload"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/labctl"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/observe/condition"
 )
 
 // LabFilter replaces parts of the `lab` command. Each method receives the unfiltered implementation.
@@ -90,6 +89,6 @@ func (w *World) StartWorkload() error {
 		return err
 	}
 	dial := func(ctx context.Context) (*rest.Conn, error) { return target.Dial(ctx, worker.Host) }
-	go workload.Run(kubeconfig.Keep(dial), w.Emit)
+	go runWorkload(kubeconfig.Keep(dial), w.Emit)
 	return nil
 }

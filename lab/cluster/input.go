@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"bytes"
@@ -6,9 +6,9 @@ import (
 	"errors"
 	"fmt"
 
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tunnel"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/transfer"
-	"quorumlab/lab/internal/tunnel"
 )
 
 // input is the union of the inputs the world itself takes.
@@ -31,7 +31,7 @@ func (w *World) parseInput(raw []byte) (func(), error) {
 	if len(raw) > maxInputBytes {
 		return nil, fmt.Errorf("input: %d bytes exceed the limit of %d", len(raw), maxInputBytes)
 	}
-	if transfer.IsPiece(raw) {
+	if snapfile.IsPiece(raw) {
 		return w.importPiece(raw)
 	}
 	var kind struct {

@@ -1,12 +1,12 @@
-package lab
+package cluster
 
 import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/inspect"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/observe/inspect"
 )
 
 // NewInspector returns the grader's read-only access to the cluster. Call it before the first tick ends.

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"slices"
@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/internal/inspect"
+	"quorumlab/lab/observe/inspect"
 	"quorumlab/lab/recording"
 )
 

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -9,9 +9,9 @@ import (
 
 	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/event"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/machine/systemd"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/systemd"
 )
 
 // on types a script on a machine as root and gives everything that it prints.

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"bytes"
@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/kube/manifest"
+	"quorumlab/lab/machine/shell"
 )
 
 // exitPoll is how often Restart looks whether the old process has exited.

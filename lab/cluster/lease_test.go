@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"context"
@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
 )
 

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"strings"
@@ -7,7 +7,7 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// The shell's own utilities are in lab/shell/limits_test.go.
+// The shell's own utilities are in lab/machine/shell/limits_test.go.
 func TestMachineCommandsNeverTruncateSilently(t *testing.T) {
 	const unit = `printf '[Service]\nType=oneshot\nEnvironment=A=%04000d\nExecStart=/bin/echo %s\n' 0 ` +
 		`"$(printf '${A}%.0s' $(seq 70))" > /etc/systemd/system/long.service; systemctl daemon-reload`

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/kube/crash"
+	"quorumlab/lab/kube"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/recording"
 )
@@ -86,7 +86,7 @@ func TestAnyManifest(t *testing.T) {
 			}
 		}
 		told := map[string]bool{}
-		crash.Told = func(why any) {
+		kube.OnPanic = func(why any) {
 			lines := strings.Split(string(debug.Stack()), "\n")
 			at := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "panic(") })
 			if trace := strings.Join(lines[at:min(at+8, len(lines))], "\n"); !told[lines[min(at+3, len(lines)-1)]] {
@@ -94,7 +94,7 @@ func TestAnyManifest(t *testing.T) {
 				t.Errorf("%v\n%s", why, trace)
 			}
 		}
-		defer func() { crash.Told = func(any) {} }()
+		defer func() { kube.OnPanic = func(any) {} }()
 		r := rand.New(rand.NewPCG(seed, 1))
 		for i := range spoiled {
 			value, err := object.ParseYAML([]byte(lines[r.IntN(len(lines))]))

@@ -1,11 +1,11 @@
-package lab
+package cluster
 
 import (
 	"context"
 	"errors"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 )
 
 // clientAt returns a client that runs on a member's machine and has only that member as its endpoint.

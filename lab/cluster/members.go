@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"errors"
@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/etcd/etcdutl"
 )
 
 // These methods control members and machines, for labctl.World and etcdutl.Restorer.

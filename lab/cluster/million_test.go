@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"context"
@@ -13,10 +13,10 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/snapfile"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/snapfile"
 )
 
 // stopwatch is real time in a bubble of virtual time.
@@ -39,7 +39,7 @@ func resident() int64 {
 
 // BenchmarkMillionKeys tells what a world of one member with a million keys takes,
 // values of 100 bytes each: the time of a read through a client and of a snapshot
-// saved, and memory. BenchmarkMillion of lab/mvcc restores one. Its ns/op means
+// saved, and memory. BenchmarkMillion of lab/etcd/mvcc restores one. Its ns/op means
 // nothing; run it with -benchtime 1x.
 func BenchmarkMillionKeys(b *testing.B) {
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(560 << 20)) // as GOMEMLIMIT=560MiB would

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"slices"
@@ -6,10 +6,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/internal/monitor"
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/etcdproc"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/observe/monitor"
 )
 
 // monitoring is the state of the scraper. Only RunTick uses the fields other than monitor.

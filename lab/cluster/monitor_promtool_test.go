@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -12,11 +12,11 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/lab/internal/monitor"
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/observe/monitor"
 )
 
-const rulesFile = "../static/public/etcd-lab.rules.yml"
+const rulesFile = "../../static/public/etcd-lab.rules.yml"
 
 // alertScenarios together make every rule fire. Each line of a script must finish within a minute.
 var alertScenarios = []struct{ name, flags, script, fires string }{

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"os"
@@ -154,7 +154,7 @@ func moments() []moment {
 
 // listedDifferences returns the topic of each table row, and each sentence of the list.
 func listedDifferences(t *testing.T) (all []string) {
-	page, err := os.ReadFile("testdata/differences.md")
+	page, err := os.ReadFile("../testdata/differences.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,12 +1,12 @@
-package lab
+package cluster
 
 import (
 	"fmt"
 	"slices"
 	"time"
 
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/machine"
 	"quorumlab/lab/recording"
 )
 

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"encoding/json"
@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -104,7 +104,7 @@ func TestMembersConvergeAfterRandomFaults(t *testing.T) {
 	faults := strings.Split("kill X,start all,start all,pause X,resume all,partition X,partition leader,cut X Y --one-way,"+
 		"heal,heal,disk X slow 1500ms,disk all ok,loss X Y 30,firewall X 2380 drop --inbound,firewall all 2380 accept", ",")
 	for i := range 4 {
-		seed := uint64(4*rotation.Round() + i)
+		seed := uint64(4*simtest.Round() + i)
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			r, members := rand.New(rand.NewPCG(seed, 0)), 3+2*(i%2)
 			tell(t, members, func(s *story) {

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -50,7 +50,7 @@ func TestRestoredMembersShareMemoryButNotDamage(t *testing.T) {
 }
 
 // BenchmarkRestoredHeap measures the live heap, without the file, of restored clusters that have taken a write. The
-// differences between its rows are the constants of lab/internal/transfer/memory.go. Run it with -benchtime 1x.
+// differences between its rows are the constants of lab/etcd/snapfile/transfer_memory.go. Run it with -benchtime 1x.
 func BenchmarkRestoredHeap(b *testing.B) {
 	const n = 100_000
 	live := func() int64 {

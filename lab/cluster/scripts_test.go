@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"sync"
@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"quorumlab/internal/test/simtest"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // runScriptIn boots a cluster and returns what a script prints there.

@@ -1,12 +1,12 @@
-package lab
+package cluster
 
 import (
 	"errors"
 	"slices"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/sites"
 	"quorumlab/lab/network"
+	"quorumlab/lab/network/sites"
 )
 
 func (w *World) newSites() *sites.Map {

@@ -1,9 +1,9 @@
-package lab
+package cluster
 
 import (
 	"testing"
 
-	"quorumlab/lab/condition"
+	"quorumlab/lab/observe/condition"
 	"quorumlab/lab/recording"
 )
 

@@ -1,6 +1,4 @@
-// Package topology decides which machines exist and what is installed on them at boot. After that the machines differ
-// only in their files.
-package topology
+package cluster
 
 import (
 	"cmp"
@@ -9,17 +7,20 @@ import (
 	"strings"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/kubeadm"
-	"quorumlab/lab/kubelet"
-	"quorumlab/lab/packages"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/etcd/etcdproc"
+	"quorumlab/lab/kube/kubeadm"
+	"quorumlab/lab/kube/kubelet"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/network/pki"
 	"quorumlab/lab/recording"
 )
 
-// Provision adds the machines of a topology to the fleet and installs their software. It does not boot them.
-func Provision(fleet *machine.Fleet, config *recording.World) error {
+// The code in topology*.go decides which machines exist and what is installed on them at boot. After that the machines differ
+// only in their files.
+
+// provision adds the machines of a topology to the fleet and installs their software. It does not boot them.
+func provision(fleet *machine.Fleet, config *recording.World) error {
 	all := config.Computers()
 	var certificates map[string][]pki.File
 	if config.FirstControlPlane() != "" {

@@ -1,12 +1,12 @@
-package topology
+package cluster
 
 import (
 	"fmt"
 	"strings"
 	"time"
 
-	"quorumlab/lab/kubeadm"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/kube/kubeadm"
+	"quorumlab/lab/network/pki"
 	"quorumlab/lab/recording"
 )
 

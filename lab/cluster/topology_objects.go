@@ -1,24 +1,24 @@
-package topology
+package cluster
 
 import (
 	"context"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/object"
+	"quorumlab/lab/kube/registry"
 	"quorumlab/lab/kube/resource"
+	"quorumlab/lab/machine"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/registry"
 )
 
 // putsAtOnce is how many operations etcd takes in a transaction (--max-txn-ops).
 const putsAtOnce = 128
 
-// WriteObjects writes the objects of a topology's cluster, many at once: nobody was there
+// writeObjects writes the objects of a topology's cluster, many at once: nobody was there
 // when they came about.
-func WriteObjects(ctx context.Context, etcd client.Client, objects []registry.Object, mirrorPods []object.Object) error {
+func writeObjects(ctx context.Context, etcd client.Client, objects []registry.Object, mirrorPods []object.Object) error {
 	lease, err := etcd.LeaseGrant(ctx, &api.LeaseGrantRequest{TTL: int64(registry.EventsLeft / time.Second)})
 	if err != nil {
 		return err
@@ -45,8 +45,8 @@ func WriteObjects(ctx context.Context, etcd client.Client, objects []registry.Ob
 	return nil
 }
 
-// Cluster describes the Kubernetes cluster that was installed on the fleet at the given time.
-func Cluster(fleet *machine.Fleet, installed time.Time) registry.Machines {
+// topologyCluster describes the Kubernetes cluster that was installed on the fleet at the given time.
+func topologyCluster(fleet *machine.Fleet, installed time.Time) registry.Machines {
 	var first *machine.Machine
 	m := registry.Machines{Etcd: "  local:\n    dataDir: /var/lib/etcd\n", Now: installed}
 	etcd := "  external:\n    caFile: /etc/kubernetes/pki/etcd/ca.crt\n    certFile: /etc/kubernetes/pki/apiserver-etcd-client.crt\n    endpoints:\n"

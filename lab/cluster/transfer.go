@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"bytes"
@@ -8,17 +8,16 @@ import (
 	"path"
 	"slices"
 
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/snapfile"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/transfer"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/snapfile"
 )
 
 // transfers is the state of imports and downloads.
 type transfers struct {
-	transfer.Import
+	snapfile.Import
 	closed     bool // another input or a tick has come
 	begun      bool
 	downloaded int // bytes; guarded by World.mu

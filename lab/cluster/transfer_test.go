@@ -1,12 +1,12 @@
-package lab
+package cluster
 
 import (
 	"strings"
 	"testing"
 	"time"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
 	"quorumlab/lab/recording"
 )
 

@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/etcdctl"
-	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/etcd/etcdctl"
+	"quorumlab/lab/etcd/etcdutl"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // What stands for a value where the grammar says nothing of it, or whatever it

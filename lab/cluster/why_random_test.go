@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"fmt"
@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -49,7 +49,7 @@ var toolInjectables = []injectable{
 // TestWhyNamesWhatBrokeWrites injects random faults until a write fails. The explanation must name only commands that
 // can do harm, and undoing those must restore writes. Faults hit different members, so that no repair undoes two.
 func TestWhyNamesWhatBrokeWrites(t *testing.T) {
-	from, to := rotation.Seeds(0, 15, 100)
+	from, to := simtest.Seeds(0, 15, 100)
 	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			world, faults := recording.World{Members: 3 + seed%3}, labInjectables

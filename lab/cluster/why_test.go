@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"slices"
@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // explanation returns the sentences of the latest explanation with a trigger, among the events from an index on.

@@ -1,6 +1,4 @@
-// Package workload is an application that keeps using the Kubernetes API during an incident. It records each order in a
-// ConfigMap, and remembers which writes were acknowledged, so it notices when the cluster loses one.
-package workload
+package cluster
 
 import (
 	"context"
@@ -13,6 +11,9 @@ import (
 	"quorumlab/lab/kube/rest"
 )
 
+// The code in workload*.go is an application that keeps using the Kubernetes API during an incident. It records each order in a
+// ConfigMap, and remembers which writes were acknowledged, so it notices when the cluster loses one.
+
 const (
 	interval = time.Second
 	minPause = 10 * time.Millisecond // lets a closed connection end before the next request
@@ -22,20 +23,20 @@ const (
 	name       = "orders"
 )
 
-// API is a connection that dials again after Close.
-type API interface {
+// workloadAPI is a connection that dials again after Close.
+type workloadAPI interface {
 	Ask(context.Context, *rest.Request) (*rest.Answer, error)
 	Close()
 }
 
 type workload struct {
-	api   API
+	api   workloadAPI
 	acked orders
 	lost  int // acknowledged orders that the latest read did not return
 }
 
-// Run places one order per second, and emits a workload event for each. It never returns.
-func Run(api API, emit func(event.Event)) {
+// runWorkload places one order per second, and emits a workload event for each. It never returns.
+func runWorkload(api workloadAPI, emit func(event.Event)) {
 	w := &workload{api: api}
 	for n := 1; ; n++ {
 		start := time.Now()

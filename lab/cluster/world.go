@@ -1,8 +1,4 @@
-// Package lab is the deterministic world: members, the network between them,
-// disks, the learner's shell, and every event that happens. A world is a pure
-// function of its configuration, its seed (the host's random_get) and its
-// inputs; it knows no other clock than time.Now, which the host makes virtual.
-package lab
+package cluster
 
 import (
 	"cmp"
@@ -10,19 +6,19 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/condition"
+	"quorumlab/lab/cluster/controlplane"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/etcdproc"
+	"quorumlab/lab/etcd/tunnel"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/controlplane"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/internal/explain"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/internal/sites"
-	"quorumlab/lab/internal/tunnel"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
+	"quorumlab/lab/network/sites"
+	"quorumlab/lab/observe/condition"
+	"quorumlab/lab/observe/explain"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // Tick is the step in which a host moves time.

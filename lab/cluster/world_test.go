@@ -1,4 +1,4 @@
-package lab
+package cluster
 
 import (
 	"bytes"
@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"quorumlab/internal/test/simtest"
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdproc"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/member"
 	"quorumlab/lab/recording"
 )
 

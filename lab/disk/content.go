@@ -5,11 +5,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // Content is what a data directory holds, but for the states in its snapshots, in a
-// form that can be written to a file (tags are lab/api's).
+// form that can be written to a file (tags are lab/etcd/api's).
 type Content struct {
 	ClusterID uint64       `pb:"1"`
 	MemberID  uint64       `pb:"2"`
@@ -59,7 +59,7 @@ func (d *Dir) Content() *Content {
 	for key, value := range d.stable {
 		c.Stable = append(c.Stable, Setting{key, value})
 	}
-	sorting.Func(c.Stable, func(a, b Setting) int { return strings.Compare(a.Key, b.Key) })
+	lab.SortFunc(c.Stable, func(a, b Setting) int { return strings.Compare(a.Key, b.Key) })
 	if n := len(d.snapshots); n > 0 {
 		m := d.snapshots[n-1].Meta
 		c.Snapshot = &Meta{m.ID, m.Index, m.Term, raft.EncodeConfiguration(m.Configuration), m.ConfigurationIndex}

@@ -8,6 +8,10 @@
 // SnapshotStore. raft answers a store's error with a panic, so a Handle never
 // returns one for a fault: a call on a dead or failed disk ends its goroutine
 // (runtime.Goexit), and the member is told (Disk.Failed).
+//
+// The package files, below this one, is the filesystem that programs see.
+//
+// May import: lab.
 package disk
 
 import (

@@ -1,6 +1,8 @@
 // Package event defines what leaves the world: one flat struct, one JSON
 // object a line. Everything a learner sees, a grader judges or a server
 // verifies is a fold over these events.
+//
+// May import: nothing.
 package event
 
 import (

@@ -6,7 +6,7 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 const (
@@ -23,7 +23,7 @@ const (
 
 // installBaseSystem installs what every machine has. Time synchronization is off, so that a wrong clock stays wrong.
 func (m *Machine) installBaseSystem() error {
-	service := func(file, description string, start func(*Machine, program.Start) program.Program) error {
+	service := func(file, description string, start func(*Machine, shell.ProgramStart) shell.Program) error {
 		name := path.Base(file)
 		m.Fleet.Register(name, Program{Start: start, baseSystem: true})
 		unit := fmt.Appendf(nil, baseUnit, description, file)

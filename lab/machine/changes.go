@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/nettools"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/nettools"
+	"quorumlab/lab/machine/shell"
 )
 
 // reconfiguring adapts a network tool that takes no time, and records the settings that it adds.

@@ -7,10 +7,9 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const (
@@ -47,7 +46,7 @@ func (m *Machine) setClockOffset(offset time.Duration) {
 }
 
 // runTimesync is systemd-timesyncd. It steps the clock to the true time.
-func (m *Machine) runTimesync(s program.Start) program.Program {
+func (m *Machine) runTimesync(s shell.ProgramStart) shell.Program {
 	return Go(s, nil, func(ctx context.Context) int {
 		for running := true; running; running = Sleep(ctx, timesyncInterval) {
 			if m.Host.ClockOffset() != 0 {

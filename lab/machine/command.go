@@ -9,8 +9,7 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // This file connects the two kinds of process: a supervisor can start a shell command, and a shell can start a daemon.
@@ -19,7 +18,7 @@ import (
 // answers its readiness and health checks.
 type command struct {
 	goroutine
-	daemon atomic.Pointer[program.Program]
+	daemon atomic.Pointer[shell.Program]
 }
 
 // commandKey is the context key of the enclosing command.
@@ -35,7 +34,7 @@ func (c *command) Healthy(path string) bool {
 	return daemon == nil || (*daemon).Healthy(path)
 }
 
-func (m *Machine) runCommand(s program.Start) program.Program {
+func (m *Machine) runCommand(s shell.ProgramStart) shell.Program {
 	c := &command{}
 	m.mu.Lock()
 	ctx, cancel := context.WithCancelCause(context.WithValue(m.uptime, commandKey{}, c))
@@ -57,7 +56,7 @@ func (m *Machine) runCommand(s program.Start) program.Program {
 		stdout.flush()
 		stderr.flush()
 		if Killed(ctx) {
-			exit = program.ExitKilled
+			exit = shell.ExitKilled
 		}
 		if s.Image != "" {
 			c.Kill() // background jobs do not outlive their container
@@ -115,7 +114,7 @@ const (
 // Foreground runs the daemon named by p.Args[0] as a child of a shell, and copies its log to stderr.
 func (m *Machine) Foreground(p *shell.Process) int {
 	lines, exited := make(chan string, logBacklog), make(chan int, 1)
-	s := program.Start{
+	s := shell.ProgramStart{
 		Args: p.Args, Version: p.Version, Environ: p.Environ(), User: p.User(), Dir: p.Dir,
 		IgnoresHangup: p.IgnoresHangup(), By: p.Author(),
 		Log: func(line string) {

@@ -3,7 +3,7 @@ package machine
 import (
 	"strings"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // Offers completes a command's words: the first from a list, those behind it from another.

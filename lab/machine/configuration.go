@@ -8,9 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/nettools"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/nettools"
+	"quorumlab/lab/machine/shell"
 )
 
 // This file answers whether a restart or a reboot would find what the previous one found. It compares contents, so an
@@ -119,7 +118,7 @@ func (m *Machine) changedFile(before, now configuration) string {
 }
 
 // processConfiguration reads the configuration of a process, given the text of its unit.
-func (m *Machine) processConfiguration(s program.Start, unitText string) configuration {
+func (m *Machine) processConfiguration(s shell.ProgramStart, unitText string) configuration {
 	texts := strings.Join(slices.Concat([]string{unitText}, s.Args, s.Environ), "\n")
 	return configuration{unitText, m.readConfiguration(texts, s.Path, false)}
 }
@@ -168,7 +167,7 @@ func (m *Machine) ChangedSinceStart(p *Process) string {
 	if unitText != p.configured.text {
 		return p.Unit + " has changed"
 	}
-	if file := m.changedFile(p.configured, m.processConfiguration(p.Start, unitText)); file != "" {
+	if file := m.changedFile(p.configured, m.processConfiguration(p.ProgramStart, unitText)); file != "" {
 		return file + " has changed"
 	}
 	for _, address := range p.addresses {

@@ -10,10 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/internal/cron"
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/cron"
+	"quorumlab/lab/machine/shell"
 )
 
 const (
@@ -32,7 +30,7 @@ type cronDaemon struct {
 	noticed bool              // cronEnvironment has been logged
 }
 
-func (m *Machine) runCron(s program.Start) program.Program {
+func (m *Machine) runCron(s shell.ProgramStart) shell.Program {
 	return Go(s, nil, (&cronDaemon{Machine: m, log: s.Log, errors: map[string]string{}}).run)
 }
 
@@ -125,7 +123,7 @@ func (d *cronDaemon) startJob(job cron.Job, by shell.Author) {
 		args = []string{"/bin/sh", "-c", `printf '%s\n' "$1" | sh -c "$0"`, job.Command, job.Input}
 	}
 	var discard sync.Once
-	d.Run(program.Start{
+	d.Run(shell.ProgramStart{
 		PID: pid, Args: args, User: job.User, Dir: "/root", Environ: job.Environ, Ended: func(int) {},
 		By: by.Through("cron.service"),
 		Log: func(line string) {
@@ -146,7 +144,7 @@ func (m *Machine) parts(dir string) []string {
 
 // runParts is run-parts [--test] DIRECTORY.
 func (m *Machine) runParts(p *shell.Process) (code int) {
-	given, args, err := options.Parse(p.Args[1:], "test")
+	given, args, err := shell.ParseOptions(p.Args[1:], "test")
 	if err != nil || len(args) != 1 {
 		return p.Fail("usage: run-parts [--test] DIRECTORY")
 	}

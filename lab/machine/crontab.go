@@ -5,14 +5,13 @@ import (
 	"fmt"
 	"path"
 
-	"quorumlab/lab/internal/cron"
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/cron"
+	"quorumlab/lab/machine/shell"
 )
 
 // crontab is crontab [-u USER] [-l | -r | -e | FILE].
 func (m *Machine) crontab(p *shell.Process) int {
-	given, args, err := options.Parse(p.Args[1:], "u=", "l", "r", "e")
+	given, args, err := shell.ParseOptions(p.Args[1:], "u=", "l", "r", "e")
 	if err != nil || len(args) > 1 {
 		return p.Fail("usage: crontab [-u USER] [-l | -r | -e | FILE]")
 	}

@@ -7,10 +7,9 @@ import (
 	"fmt"
 	"path"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const (
@@ -62,14 +61,14 @@ func (f *Fleet) bulkWrite(p *shell.Process, write shell.Command) int {
 	}
 	ctx, cancel := context.WithCancelCause(p.Ctx)
 	defer cancel(nil)
-	s := program.Start{Args: p.Args, User: p.User(), Log: func(line string) { p.Fail("%s", line) }, Ended: func(int) {}}
+	s := shell.ProgramStart{Args: p.Args, User: p.User(), Log: func(line string) { p.Fail("%s", line) }, Ended: func(int) {}}
 	var ended func(exit int)
-	m.spawn(p.Args[0], s, func(_ *Machine, s program.Start) program.Program {
+	m.spawn(p.Args[0], s, func(_ *Machine, s shell.ProgramStart) shell.Program {
 		ended = s.Ended
 		return &goroutine{cancel: cancel}
 	})
 	if ended == nil {
-		return program.ExitFailed
+		return shell.ExitFailed
 	}
 	if busy := f.Record.Latest(p.Host, event.ChangedDisk, "busy"); busy.At == 0 || busy.By != p.Author() {
 		p.Changed(event.ChangedDisk, "busy") // a loop counts as one write
@@ -81,7 +80,7 @@ func (f *Fleet) bulkWrite(p *shell.Process, write shell.Command) int {
 	stop()
 	m.loadChanged.Store(true)
 	if Killed(ctx) {
-		exit = program.ExitKilled
+		exit = shell.ExitKilled
 	} else if ctx.Err() != nil {
 		exit = exitTerminated
 	}

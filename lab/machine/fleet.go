@@ -1,6 +1,3 @@
-// Package machine models a Linux machine: its files, disk, clock, network interface, processes and power.
-// It knows neither etcd nor Kubernetes. Other packages register their programs with the Fleet, and a machine can run
-// any of them that is installed on it or supplied by a container image.
 package machine
 
 import (
@@ -9,15 +6,15 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/nettools"
-	"quorumlab/lab/internal/sites"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/nettools"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/machine/systemd"
 	"quorumlab/lab/network"
+	"quorumlab/lab/network/sites"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/systemd"
 )
 
 // Root is the directory of the simulation's filesystem that holds one root directory per machine.

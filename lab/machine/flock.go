@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // lockPoll is how often flock retries.

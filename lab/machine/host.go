@@ -9,15 +9,14 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const sshPort = 22
 
 // hostname is hostname [-s | -f | -i | -I].
 func (m *Machine) hostname(p *shell.Process) int {
-	given, args, err := options.Parse(p.Args[1:], "I,all-ip-addresses", "i,ip-address", "s,short", "f,fqdn,long")
+	given, args, err := shell.ParseOptions(p.Args[1:], "I,all-ip-addresses", "i,ip-address", "s,short", "f,fqdn,long")
 	switch {
 	case err != nil:
 		return p.Fail("%v", err)

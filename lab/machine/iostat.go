@@ -7,15 +7,14 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const iostatUsage = "usage: iostat [-dkmxyz] [INTERVAL [COUNT]]"
 
 // iostat prints the columns of iostat -x that the lab simulates. The first report covers the time since boot.
 func (m *Machine) iostat(p *shell.Process) int {
-	given, args, err := options.Parse(p.Args[1:], "d", "k", "m", "x", "y", "z")
+	given, args, err := shell.ParseOptions(p.Args[1:], "d", "k", "m", "x", "y", "z")
 	if err != nil || len(args) > 2 {
 		return p.Fail(iostatUsage)
 	}

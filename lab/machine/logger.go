@@ -6,13 +6,12 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // logger is logger [-s] [-t TAG] [MESSAGE...]. Without a message it logs each line of its input.
 func (m *Machine) logger(p *shell.Process) int {
-	given, args, err := options.Parse(p.Args[1:], "t,tag=", "p,priority=", "s,stderr", "i")
+	given, args, err := shell.ParseOptions(p.Args[1:], "t,tag=", "p,priority=", "s,stderr", "i")
 	if err != nil {
 		return exitCode(p, err)
 	}

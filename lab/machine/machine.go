@@ -13,13 +13,13 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/nettools"
+	"quorumlab/lab/machine/nettools"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/machine/systemd"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/systemd"
 )
 
 // rebootTime is how long a machine stays off during a reboot.

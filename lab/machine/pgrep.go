@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // pgrepOptions differ by command: -s is a signal for killall, and a single PID for pidof.
@@ -26,7 +25,7 @@ func (m *Machine) pgrep(p *shell.Process) int {
 	if kills && len(args) > 0 && len(args[0]) > 1 && args[0][0] == '-' && shell.SignalNamed(args[0][1:]) != "" {
 		signal, args = args[0][1:], args[1:]
 	}
-	given, names, err := options.Parse(args, pgrepOptions[command]...)
+	given, names, err := shell.ParseOptions(args, pgrepOptions[command]...)
 	if err != nil {
 		return p.Misuse("%v", err)
 	} else if len(names) == 0 {
@@ -73,7 +72,7 @@ func (m *Machine) pgrep(p *shell.Process) int {
 }
 
 // matching takes exact names for pidof and killall, and one regular expression for the others.
-func (m *Machine) matching(command string, given options.Set, names []string) (found []*Process, err error) {
+func (m *Machine) matching(command string, given shell.OptionSet, names []string) (found []*Process, err error) {
 	matches := func(text string) bool { return slices.Contains(names, text) }
 	if command == "pgrep" || command == "pkill" {
 		pattern := names[0]

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 const (
@@ -26,9 +26,9 @@ const (
 
 // Process is an entry in a machine's process table.
 type Process struct {
-	program.Start
+	shell.ProgramStart
 	Name    string // of the program
-	Program program.Program
+	Program shell.Program
 	Since   time.Time
 
 	configured configuration // as it was at the start; zero unless systemd or the kubelet restarts the program
@@ -68,10 +68,10 @@ func (m *Machine) Runs(name string) bool {
 }
 
 // spawn starts a process and lists it in the process table until it exits.
-func (m *Machine) spawn(name string, s program.Start, start func(*Machine, program.Start) program.Program) program.Program {
+func (m *Machine) spawn(name string, s shell.ProgramStart, start func(*Machine, shell.ProgramStart) shell.Program) shell.Program {
 	if !m.Powered() || len(m.Processes()) >= maxProcesses {
 		s.Log("fork: Resource temporarily unavailable")
-		return Go(s, nil, func(context.Context) int { return program.ExitFailed })
+		return Go(s, nil, func(context.Context) int { return shell.ExitFailed })
 	}
 	if s.PID == 0 {
 		s.PID = m.PID()
@@ -82,7 +82,7 @@ func (m *Machine) spawn(name string, s program.Start, start func(*Machine, progr
 	if s.Place == nil {
 		s.Place = func(name string) string { return name }
 	}
-	p, listed := &Process{Start: s, Name: name, Since: m.Now()}, make(chan struct{})
+	p, listed := &Process{ProgramStart: s, Name: name, Since: m.Now()}, make(chan struct{})
 	// Events track whether a container or daemon is running, so a second instance produces none.
 	registered := m.Fleet.programs[name]
 	tracked := s.Image != "" || registered.Start != nil && !registered.baseSystem
@@ -127,7 +127,7 @@ func (m *Machine) Signal(pid int, signal string) error {
 }
 
 // goSignalExits are the exit codes of a Go program that does not handle a signal. It gets no chance to clean up.
-var goSignalExits = map[string]int32{"HUP": program.ExitHangup, "QUIT": 2}
+var goSignalExits = map[string]int32{"HUP": shell.ExitHangup, "QUIT": 2}
 
 func (p *Process) signal(signal string) error {
 	if signal == "HUP" && p.IgnoresHangup {

@@ -6,15 +6,13 @@ import (
 	"path"
 	"time"
 
-	"quorumlab/lab/internal/executable"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // Program is something that can be installed on a machine. At least one of Start and Command is set.
 type Program struct {
 	// Start starts a daemon and returns immediately.
-	Start func(*Machine, program.Start) program.Program
+	Start func(*Machine, shell.ProgramStart) shell.Program
 	// Command runs a command-line tool. For a daemon it defaults to Foreground.
 	Command func(*Machine, *shell.Process) int
 	// Listening returns the addresses on which the daemon listens, for ss. It may be nil.
@@ -39,7 +37,7 @@ func (f *Fleet) Registered(name string) bool { return f.programs[name].Command !
 
 // Install writes the executable of the program that the last element of the path names.
 func (m *Machine) Install(file, version string) error {
-	return m.WriteFile(file, executable.File(path.Base(file), version), 0o755)
+	return m.WriteFile(file, shell.Executable(path.Base(file), version), 0o755)
 }
 
 // Knows implements systemd.Machine: it reports whether a command can be executed.
@@ -49,14 +47,14 @@ func (m *Machine) Knows(command string) bool {
 
 // identify returns the name and version of the program that a start refers to.
 // installed is false for a script or a command of the base system.
-func (m *Machine) identify(s program.Start) (name, version string, installed bool) {
+func (m *Machine) identify(s shell.ProgramStart) (name, version string, installed bool) {
 	name = path.Base(s.Args[0])
 	if s.Image != "" {
 		_, installed = m.Fleet.programs[name]
-		return name, executable.ImageVersion(s.Image), installed
+		return name, shell.ImageVersion(s.Image), installed
 	}
 	data, _ := m.files.ReadFile(shell.LookPath(m.files, s.Dir, "", s.Args[0])) // the shell reports a missing file
-	if name, version, ok := executable.Parse(data); ok {
+	if name, version, ok := shell.ParseExecutable(data); ok {
 		return name, version, true
 	}
 	return name, "", false
@@ -64,7 +62,7 @@ func (m *Machine) identify(s program.Start) (name, version string, installed boo
 
 // Run starts a daemon, a script or any other command, and returns immediately. Every supervisor starts processes
 // through it. A container whose entry point the lab does not have stays idle until it is stopped.
-func (m *Machine) Run(s program.Start) program.Program {
+func (m *Machine) Run(s shell.ProgramStart) shell.Program {
 	if len(s.Args) == 0 {
 		s.Args = []string{"?"}
 	}
@@ -83,7 +81,7 @@ func (m *Machine) Run(s program.Start) program.Program {
 }
 
 // Idle is a daemon that does nothing until it is stopped.
-func Idle(_ *Machine, s program.Start) program.Program {
+func Idle(_ *Machine, s shell.ProgramStart) shell.Program {
 	return Go(s, nil, func(ctx context.Context) int {
 		<-ctx.Done()
 		return 0
@@ -91,12 +89,12 @@ func Idle(_ *Machine, s program.Start) program.Program {
 }
 
 // Go runs a function as a daemon. A signal cancels the context. healthy answers probes, and may be nil.
-func Go(s program.Start, healthy func(path string) bool, run func(context.Context) int) program.Program {
+func Go(s shell.ProgramStart, healthy func(path string) bool, run func(context.Context) int) shell.Program {
 	ctx, cancel := context.WithCancelCause(context.Background())
 	go func() {
 		exit := run(ctx)
 		if Killed(ctx) {
-			exit = program.ExitKilled
+			exit = shell.ExitKilled
 		}
 		cancel(nil) // closes the ports of a daemon that exited on its own
 		s.Ended(exit)

@@ -6,8 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // ps is ps [aux | -ef | -e | -p PID | -C NAME].
@@ -37,7 +36,7 @@ func (m *Machine) ps(p *shell.Process) int {
 			time.Time{}.Add(cpu).Format(time.TimeOnly), line)
 	}
 	unlisted := func(name string, pid int, since time.Time, args ...string) *Process {
-		return &Process{Start: program.Start{PID: pid, Args: args}, Name: name, Since: since}
+		return &Process{ProgramStart: shell.ProgramStart{PID: pid, Args: args}, Name: name, Since: since}
 	}
 	show(unlisted("init", 1, m.bootedAt, "/sbin/init"), "?")
 	show(unlisted("sshd", 612, m.bootedAt, "sshd: /usr/sbin/sshd -D"), "?")

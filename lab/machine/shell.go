@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/nettools"
-	"quorumlab/lab/packages"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/systemd"
+	"quorumlab/lab/machine/nettools"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/machine/systemd"
 )
 
 // baseCommands are the commands that every machine has, in addition to the shell's own.

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // socketQuery is the command line of ss.

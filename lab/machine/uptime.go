@@ -4,13 +4,12 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // showUptime is uptime [-p | -s], without the load average.
 func (m *Machine) showUptime(p *shell.Process) int {
-	given, _, err := options.Parse(p.Args[1:], "p,pretty", "s,since")
+	given, _, err := shell.ParseOptions(p.Args[1:], "p,pretty", "s,since")
 	if err != nil {
 		return p.Fail("%v", err)
 	}

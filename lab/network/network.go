@@ -10,6 +10,11 @@
 //
 // All times are virtual. One timer serves the whole network, so that an idle
 // connection costs nothing.
+//
+// Below this package are the protocols (http1, rpc, grpcwire, and secure for TLS), certificates (pki), and sites, which
+// sets the latency and the cuts of the links between failure domains.
+//
+// May import: lab, lab/event, lab/recording.
 package network
 
 import (

@@ -3,7 +3,7 @@ package recording
 import (
 	"encoding/json"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 )
 
 // Canonical writes a JSON value as every host writes it: no space, names in
@@ -17,5 +17,5 @@ func Canonical(text []byte) ([]byte, error) {
 	if err := json.Unmarshal(text, &value); err != nil {
 		return nil, err
 	}
-	return plainjson.Marshal(value)
+	return readable.MarshalJSON(value)
 }

@@ -1,6 +1,8 @@
 // Package recording defines the one artifact that is a run: what went in, and
 // when. Together with the lab.wasm whose hash it names it is the submission,
 // the share link, the bug report and the replay.
+//
+// May import: internal/etcdversion, internal/readable.
 package recording
 
 import (
@@ -56,7 +58,7 @@ type World struct {
 	Secret string `json:"secret,omitempty"`
 
 	// Data names what the key space holds at first: nothing, or "kubernetes",
-	// the keys below /registry of a small cluster (package lab/registry).
+	// the keys below /registry of a small cluster (package lab/kube/registry).
 	Data string `json:"data,omitempty"`
 	// Topology puts the members on machines as Kubernetes' documentation does: with
 	// files, services and certificates of their own. It says how many there are.

@@ -1,5 +1,4 @@
-// Package attempts plays an exercise's solutions and wrong attempts, and checks that each has the expected result.
-package attempts
+package author
 
 import (
 	"cmp"
@@ -13,16 +12,14 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/triage"
-	"quorumlab/server/internal/authoring"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
+
+// The code in attempts*.go plays an exercise's solutions and wrong attempts, and checks that each has the expected result.
 
 // What is expected of an attempt.
 const (
@@ -52,8 +49,8 @@ type Trial struct {
 	known   bool   // the lab has decided it: not a process that died, or ^C
 	refuted string // the player's problem, if lab.wasm had none
 
-	crashed bool           // the player exited
-	triaged triage.Verdict // with --reproduce
+	crashed bool                 // the player exited
+	triaged engine.TriageVerdict // with --reproduce
 
 	messages []string // errors and notes, as "LEVEL: FILE:LINE: …"
 }
@@ -62,16 +59,16 @@ type Trial struct {
 func (t *Trial) Messages() []string { return t.messages }
 
 type Check struct {
-	Executor  play.Executor
-	Player    string        // the command of the executor, if it has one
-	Native    bool          // that player is not deterministic
-	Confirm   play.Executor // repeats the executor's failures, and decides; nil: nothing is repeated
-	Reproduce *Reproducer   // applies the rule for native runs; nil: the executor's result is reported as it is
-	Results   *Results      // nil: nothing is kept
-	Only      []string      // the names of the attempts to run; empty: all
-	Skip      []string      // the names of attempts not to run
-	FullMarks bool          // solutions must earn every point
-	Draft     bool          // wrong attempts may be missing
+	Executor  engine.Executor
+	Player    string          // the command of the executor, if it has one
+	Native    bool            // that player is not deterministic
+	Confirm   engine.Executor // repeats the executor's failures, and decides; nil: nothing is repeated
+	Reproduce *Reproducer     // applies the rule for native runs; nil: the executor's result is reported as it is
+	Results   *Results        // nil: nothing is kept
+	Only      []string        // the names of the attempts to run; empty: all
+	Skip      []string        // the names of attempts not to run
+	FullMarks bool            // solutions must earn every point
+	Draft     bool            // wrong attempts may be missing
 	Seeds     int
 	First     uint64 // seed
 	Out       io.Writer
@@ -190,11 +187,11 @@ func checkNames(flag string, names []string, list []Attempt) error {
 func (a *Attempt) fullName() string { return a.Exercise.ID + ":" + a.name }
 
 // typedScript locates the attempt's commands. An incident's scripts are composed, so only their directory is known.
-func (a *Attempt) typedScript() *authoring.TypedScript {
+func (a *Attempt) typedScript() *TypedScript {
 	if a.Exercise.Kind == exercises.Incident {
-		return &authoring.TypedScript{File: a.Exercise.Dir}
+		return &TypedScript{File: a.Exercise.Dir}
 	}
-	return &authoring.TypedScript{File: path.Join(a.Exercise.Dir, a.name+".sh"), Text: a.Script}
+	return &TypedScript{File: path.Join(a.Exercise.Dir, a.name+".sh"), Text: a.Script}
 }
 
 func (a *Attempt) isNamed(name string) bool { return name == a.name || name == a.fullName() }
@@ -307,20 +304,20 @@ func (c *Check) tryOne(ctx context.Context, listed *Attempt, t *Trial) {
 }
 
 // Play notes what was not as expected, and whether the lab decided that.
-func (t *Trial) Play(ctx context.Context, executor play.Executor, a *Attempt) {
-	trace := authoring.Trace{Exercise: a.Exercise}
+func (t *Trial) Play(ctx context.Context, executor engine.Executor, a *Attempt) {
+	trace := Trace{Exercise: a.Exercise}
 	script := a.typedScript()
 	var failed []string
-	outcome, err := executor.Play(ctx, &play.Attempt{
-		Exercise: course.Judgeable(a.Exercise), Seed: t.Seed, Script: a.Script, Grace: play.Grace(&a.Exercise.Spec),
-		OnScript: trace.See, Checkpoints: labsource.Startups(),
-		OnCommand: func(c play.Command) {
+	outcome, err := executor.Play(ctx, &engine.Attempt{
+		Exercise: course.Judgeable(a.Exercise), Seed: t.Seed, Script: a.Script, Grace: engine.Grace(&a.Exercise.Spec),
+		OnScript: trace.See, Checkpoints: course.Startups(),
+		OnCommand: func(c engine.Command) {
 			if text := script.Failure(c); text != "" {
 				failed = append(failed, "note: "+text)
 			}
 		},
 	})
-	var lost *play.Lost
+	var lost *engine.Lost
 	t.crashed = errors.As(err, &lost)
 	t.known, t.messages = ctx.Err() == nil && !t.crashed, nil
 	failures := trace.Failures()
@@ -347,7 +344,7 @@ func (t *Trial) Play(ctx context.Context, executor play.Executor, a *Attempt) {
 	}
 }
 
-func judgeAttempt(a *Attempt, outcome *play.Outcome) string {
+func judgeAttempt(a *Attempt, outcome *engine.Outcome) string {
 	v := outcome.Verdict
 	i := slices.IndexFunc(v.Steps, func(s grader.StepReport) bool { return s.State != grader.Passed })
 	setup := slices.IndexFunc(v.Debrief, func(f grader.Finding) bool { return f.Kind == "setup" })
@@ -388,7 +385,7 @@ func judgeAttempt(a *Attempt, outcome *play.Outcome) string {
 }
 
 // advice says how to change an exercise whose solution is stopped by a default, if the task means what that solution does.
-func advice(spec *grader.Spec, v *judge.Verdict, trace *authoring.Trace) string {
+func advice(spec *grader.Spec, v *engine.Verdict, trace *Trace) string {
 	i := spec.StepIndex(v.StopsAt())
 	if i < 0 {
 		return ""
@@ -410,7 +407,7 @@ func advice(spec *grader.Spec, v *judge.Verdict, trace *authoring.Trace) string 
 	return ""
 }
 
-func untouchedProblem(v *judge.Verdict) string {
+func untouchedProblem(v *engine.Verdict) string {
 	for _, s := range v.Steps {
 		if s.State == grader.Passed {
 			return fmt.Sprintf("step %s passes without any input", s.ID)
@@ -420,14 +417,14 @@ func untouchedProblem(v *judge.Verdict) string {
 }
 
 // violated is what must not have been, behind the reason of a step.
-func violated(v *judge.Verdict) string {
+func violated(v *engine.Verdict) string {
 	if len(v.Violations) == 0 {
 		return ""
 	}
 	return "; violations: " + violations(v)
 }
 
-func violations(v *judge.Verdict) string {
+func violations(v *engine.Verdict) string {
 	var texts []string
 	for _, broken := range v.Violations {
 		texts = append(texts, broken.Text)

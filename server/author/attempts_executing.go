@@ -1,4 +1,4 @@
-package attempts
+package author
 
 import (
 	"context"
@@ -10,18 +10,17 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/server/host"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // Executors is where attempts are played: in this process, or by a player.
 type Executors struct {
-	Source *labsource.Source
+	Source *course.LabSource
 	Player string // command of the player; empty: this process
 	Jobs   int    // processes of it
 
-	Executor play.Executor
+	Executor engine.Executor
 	Lab      string // hex SHA-256 of lab.wasm
 	Native   bool   // the player is not deterministic
 	Stop     func()
@@ -34,7 +33,7 @@ func (e *Executors) Start(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		e.Executor, e.Lab = play.Here{Module: module}, module.SHA256()
+		e.Executor, e.Lab = engine.Here{Module: module}, module.SHA256()
 		return nil
 	}
 	wasm, err := e.Source.Wasm()
@@ -76,7 +75,7 @@ func (e *Executors) startPlayer(ctx context.Context, wasm []byte) error {
 	if err := errors.Join(err, file.Close()); err != nil {
 		return err
 	}
-	processes, err := play.StartProcesses(ctx, append(command, file.Name()), e.Lab, e.Jobs)
+	processes, err := engine.StartProcesses(ctx, append(command, file.Name()), e.Lab, e.Jobs)
 	if err != nil {
 		return err
 	}
@@ -90,16 +89,16 @@ func (e *Executors) startPlayer(ctx context.Context, wasm []byte) error {
 }
 
 // onDemand is the executor of this process. It compiles the lab when the first attempt needs it.
-type onDemand func() (*host.Module, error)
+type onDemand func() (*engine.Module, error)
 
-func CompiledOnDemand(ctx context.Context, source *labsource.Source) onDemand {
-	return sync.OnceValues(func() (*host.Module, error) { return source.Module(ctx) })
+func CompiledOnDemand(ctx context.Context, source *course.LabSource) onDemand {
+	return sync.OnceValues(func() (*engine.Module, error) { return source.Module(ctx) })
 }
 
-func (module onDemand) Play(ctx context.Context, a *play.Attempt) (*play.Outcome, error) {
+func (module onDemand) Play(ctx context.Context, a *engine.Attempt) (*engine.Outcome, error) {
 	m, err := module()
 	if err != nil {
 		return nil, err
 	}
-	return play.Here{Module: m}.Play(ctx, a)
+	return engine.Here{Module: m}.Play(ctx, a)
 }

@@ -1,4 +1,4 @@
-package attempts
+package author
 
 import (
 	"bytes"
@@ -10,9 +10,9 @@ import (
 	"sync"
 	"testing"
 
-	"quorumlab/exercises"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/play"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
 )
 
 // refusing is an executor that plays nothing: it counts, and gives an error.
@@ -22,7 +22,7 @@ type refusing struct {
 	played int
 }
 
-func (r *refusing) Play(context.Context, *play.Attempt) (*play.Outcome, error) {
+func (r *refusing) Play(context.Context, *engine.Attempt) (*engine.Outcome, error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	r.played++
@@ -53,7 +53,7 @@ func checked(t *testing.T, file, lab string, seeds int, err error) (played int, 
 
 func TestCheckGoesOnWhereItWas(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "kept.jsonl")
-	stuck := &play.Stuck{Line: "cat"}
+	stuck := &engine.Stuck{Line: "cat"}
 	e, err := exercises.Find("put-and-get")
 	if err != nil {
 		t.Fatal(err)
@@ -92,7 +92,7 @@ func tear(t *testing.T, file string) {
 // A process that died says nothing of the exercise, and is tried again.
 func TestLostRunsAreNotKept(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "kept.jsonl")
-	lost := &play.Lost{Why: errors.New("out of memory")}
+	lost := &engine.Lost{Why: errors.New("out of memory")}
 	first, shown := checked(t, file, "a", 1, lost)
 	again, _ := checked(t, file, "a", 1, lost)
 	if first == 0 || again != first || !strings.Contains(shown, "seed 1: the player process exited during this attempt: out of memory") {

@@ -1,4 +1,4 @@
-package attempts
+package author
 
 import (
 	"context"
@@ -7,15 +7,14 @@ import (
 	"os"
 	"sync"
 
-	"quorumlab/internal/triage"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/play"
+	"quorumlab/internal/console"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // Reproducer is what `exercise check --reproduce` needs to apply the rule for native runs.
 type Reproducer struct {
-	InWasm   play.Executor
+	InWasm   engine.Executor
 	searched sync.Map // the names of attempts; one search for each is enough
 }
 
@@ -38,8 +37,8 @@ func (c *Check) judgeNativeRun(ctx context.Context, a *Attempt, t *Trial) {
 	fmt.Fprintf(c.Progress, "searching lab.wasm for a seed that fails %s (the player, seed %d: %s)\n",
 		a.fullName(), t.Seed, t.Problem)
 	command := func(seed uint64) string { return c.command(a, seed) }
-	native := triage.Run{Seed: t.Seed, Problem: t.Problem, Crashed: t.crashed}
-	t.triaged = triage.Judge(ctx, triage.Case{InWasm: inWasm, Command: command}, native)
+	native := engine.TriageRun{Seed: t.Seed, Problem: t.Problem, Crashed: t.crashed}
+	t.triaged = engine.Triage(ctx, engine.TriageCase{InWasm: inWasm, Command: command}, native)
 }
 
 // repeatFailure returns the command that is most likely to fail again, given the failed trials of an attempt.

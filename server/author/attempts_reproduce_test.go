@@ -1,4 +1,4 @@
-package attempts
+package author
 
 import (
 	"bytes"
@@ -8,19 +8,18 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/exercises"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
 )
 
 // failingSeed is a lab in which every attempt passes, except with one seed.
 type failingSeed uint64
 
-func (seed failingSeed) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
+func (seed failingSeed) Play(_ context.Context, a *engine.Attempt) (*engine.Outcome, error) {
 	if a.Seed == uint64(seed) {
 		return nil, errors.New("the lab's problem")
 	}
-	outcome := &play.Outcome{Verdict: &judge.Verdict{}}
+	outcome := &engine.Outcome{Verdict: &engine.Verdict{}}
 	outcome.Verdict.Passed = true
 	return outcome, nil
 }
@@ -46,7 +45,7 @@ func TestReproduceCountsEveryFailureOfThePlayer(t *testing.T) {
 			"passes with seeds 3 to 52", "1 failed",
 			"--seeds 100 --first 3" + attempt + " --player 'a player' --reproduce\n",
 		}},
-		{"the player crashes", &play.Lost{Why: failure}, 0, []string{"process exited", "1 failed"}},
+		{"the player crashes", &engine.Lost{Why: failure}, 0, []string{"process exited", "1 failed"}},
 	} {
 		var out bytes.Buffer
 		c := &Check{

@@ -1,4 +1,4 @@
-package attempts
+package author
 
 import (
 	"bytes"
@@ -9,16 +9,14 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/built"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // checkSolution checks the solution of put-and-get with seed 3 and a player that always fails.
-func checkSolution(t *testing.T, confirm play.Executor) (output string, err error) {
+func checkSolution(t *testing.T, confirm engine.Executor) (output string, err error) {
 	t.Helper()
 	e, err := exercises.Find("put-and-get")
 	if err != nil {
@@ -34,7 +32,7 @@ func checkSolution(t *testing.T, confirm play.Executor) (output string, err erro
 }
 
 func TestCheckReportsWhenTheLabRefutesAPlayer(t *testing.T) {
-	out, err := checkSolution(t, CompiledOnDemand(t.Context(), &labsource.Source{File: built.Path(t, "lab.wasm")}))
+	out, err := checkSolution(t, CompiledOnDemand(t.Context(), &course.LabSource{File: built.Path(t, "lab.wasm")}))
 	const note = "NOTE the player and lab.wasm disagree on put-and-get solution with seed 3. The player: the player's"
 	if err != nil || !strings.Contains(out, note) || !strings.HasSuffix(out, "1 passed, 0 failed\n") {
 		t.Errorf("%v\n%s", err, out)
@@ -64,7 +62,7 @@ func TestCheckSaysThatItWasInterrupted(t *testing.T) {
 	if err := c.Run(ctx, []*exercises.Exercise{e}, 1); err == nil || !strings.Contains(err.Error(), "was interrupted") {
 		t.Errorf("got %v", err)
 	}
-	with := &Executors{Source: &labsource.Source{}, Player: "node", Jobs: 1}
+	with := &Executors{Source: &course.LabSource{}, Player: "node", Jobs: 1}
 	if err := with.Start(ctx); err == nil || err.Error() != "interrupted while the player was starting" {
 		t.Errorf("a starting player: got %v", err)
 	}
@@ -97,7 +95,7 @@ func TestCheckValidatesAttempts(t *testing.T) {
 }
 
 func TestFullMarksFailsASolutionWithADeduction(t *testing.T) {
-	outcome := &play.Outcome{Verdict: &judge.Verdict{}}
+	outcome := &engine.Outcome{Verdict: &engine.Verdict{}}
 	outcome.Verdict.Passed, outcome.Verdict.Points, outcome.Verdict.Of = true, 2, 4
 	e, err := exercises.Find("put-and-get")
 	if err != nil {
@@ -113,7 +111,7 @@ func TestFullMarksFailsASolutionWithADeduction(t *testing.T) {
 }
 
 func TestAFailedRepairNamesItsIncident(t *testing.T) {
-	const dir = "../../../exercises/incidents/disk-full"
+	const dir = "../../exercises/incidents/disk-full"
 	all, err := course.ExercisesToCheck([]string{dir})
 	if err != nil {
 		t.Fatal(err)

@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"encoding/json"
@@ -10,13 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/testlab"
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
+	"quorumlab/server/engine"
+	"quorumlab/server/engine/checkpoint"
 )
 
 // converted types each line a second after the previous one, and returns the draft's files and messages as one text.
@@ -39,7 +39,7 @@ func converted(t *testing.T, world recording.World, lines string, seeds ...uint6
 		rec.Ticks += 100
 	}
 	var run Run
-	if _, err := module.Replay(t.Context(), &rec, host.Options{OnEvent: run.See}); err != nil {
+	if _, err := module.Replay(t.Context(), &rec, engine.Options{OnEvent: run.See}); err != nil {
 		t.Fatal(err)
 	}
 	d, err := run.Draft(world)
@@ -84,7 +84,7 @@ func seedsWithM1First(t *testing.T) []uint64 {
 			Format: recording.Format, Lab: module.SHA256(), World: recording.World{Members: 3}, Seed: seed, Ticks: 400,
 		}
 		var run Run
-		if _, err := module.Replay(t.Context(), &rec, host.Options{OnEvent: run.See}); err != nil {
+		if _, err := module.Replay(t.Context(), &rec, engine.Options{OnEvent: run.See}); err != nil {
 			t.Fatal(err)
 		}
 		if run.stateAt(forever).holds("leader == m1") {
@@ -287,7 +287,7 @@ func TestOutages_slow(t *testing.T) {
 			"No goal checks the content of ConfigMap `default/a`, ConfigMap `default/b`.",
 		}},
 	} {
-		if rotation.Round() == 0 && slices.Contains(longOutages, name) {
+		if simtest.Round() == 0 && slices.Contains(longOutages, name) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {

@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"regexp"
@@ -6,7 +6,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/internal/shellparse"
+	"quorumlab/lab/machine/shellparse"
 )
 
 var (

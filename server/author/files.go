@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"bytes"
@@ -12,9 +12,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/lab/damage"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
 )
 

@@ -1,12 +1,12 @@
-package authoring
+package author
 
 import (
 	"fmt"
 	"maps"
 	"slices"
 
-	"quorumlab/lab/condition"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/condition"
 	"quorumlab/lab/recording"
 )
 

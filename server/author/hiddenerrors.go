@@ -1,6 +1,4 @@
-// Package hiddenerrors finds the commands of a lesson that change state and hide their errors. A reader who copies
-// such a command continues after it has failed.
-package hiddenerrors
+package author
 
 import (
 	"fmt"
@@ -9,12 +7,15 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/content"
-	"quorumlab/internal/shellparse"
+	"quorumlab/internal/course/content"
+	"quorumlab/lab/machine/shellparse"
 )
 
-// Find checks a page's sh blocks, which share their functions. It skips what it cannot parse.
-func Find(file string, blocks []content.Block) content.Problems {
+// The code in hiddenerrors*.go finds the commands of a lesson that change state and hide their errors. A reader who copies
+// such a command continues after it has failed.
+
+// FindHiddenErrors checks a page's sh blocks, which share their functions. It skips what it cannot parse.
+func FindHiddenErrors(file string, blocks []content.Block) content.Problems {
 	f := finder{file: file, functions: map[string]function{}}
 	for _, block := range blocks {
 		if block.Lang == "sh" {

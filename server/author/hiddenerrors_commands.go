@@ -1,4 +1,4 @@
-package hiddenerrors
+package author
 
 import (
 	"regexp"

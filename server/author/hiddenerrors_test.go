@@ -1,11 +1,11 @@
-package hiddenerrors
+package author
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 func TestFind(t *testing.T) {
@@ -57,7 +57,7 @@ func TestFind(t *testing.T) {
 			line += strings.Count(block, "\n")
 		}
 		var got []int
-		for _, problem := range Find("x.md", blocks) {
+		for _, problem := range FindHiddenErrors("x.md", blocks) {
 			got = append(got, problem.Line)
 		}
 		if !slices.Equal(got, want) {
@@ -72,7 +72,7 @@ func TestBuiltInLessonsHideNoErrors(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, lesson := range lessons {
-		for _, problem := range Find(lesson.File, lesson.Code) {
+		for _, problem := range FindHiddenErrors(lesson.File, lesson.Code) {
 			t.Error(problem)
 		}
 	}

@@ -1,4 +1,4 @@
-package play
+package author
 
 import (
 	"context"
@@ -7,11 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/content"
-	"quorumlab/internal/shown"
+	"quorumlab/internal/course/content"
 	"quorumlab/lab/event"
-	"quorumlab/server/host"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // Statuses of a command that a reader must never see, whatever the cluster is
@@ -24,7 +22,7 @@ const (
 // lessonRun types one lesson's blocks, in order, into one world of its size.
 type lessonRun struct {
 	lesson   *content.Lesson
-	player   *Player
+	player   *engine.Player
 	line     int // of the lesson, being typed
 	shown    strings.Builder
 	problems content.Problems
@@ -38,8 +36,8 @@ type lessonRun struct {
 // a block that does not end, output that is not what the lesson shows, an
 // optional block that has an effect. That a command fails is the lesson's
 // business, for some are meant to. The error is the world's.
-func Lesson(ctx context.Context, m *host.Module, lesson *content.Lesson, seed uint64) (content.Problems, error) {
-	return LessonIn(Within(ctx, m), lesson, seed)
+func Lesson(ctx context.Context, m *engine.Module, lesson *content.Lesson, seed uint64) (content.Problems, error) {
+	return LessonIn(engine.PlayWithin(ctx, m), lesson, seed)
 }
 
 // Measures tells whether a lesson shows how fast writes are. That depends on the order in
@@ -49,11 +47,11 @@ func Measures(lesson *content.Lesson) bool {
 }
 
 // LessonIn is Lesson in a world of any kind.
-func LessonIn(begin Begin, lesson *content.Lesson, seed uint64) (content.Problems, error) {
+func LessonIn(begin engine.Begin, lesson *content.Lesson, seed uint64) (content.Problems, error) {
 	r := &lessonRun{lesson: lesson, optionalLines: map[int]int{}}
-	player, err := StartIn("", begin, Options{
-		World: WorldOf(lesson), Seed: seed,
-		Host:      host.Options{OnEvent: r.checkEffects},
+	player, err := engine.StartPlayerIn("", begin, engine.PlayOptions{
+		World: content.WorldOf(lesson), Seed: seed,
+		Host:      engine.Options{OnEvent: r.checkEffects},
 		OnCommand: r.ended,
 		OnOutput:  func(_, text string) { r.shown.WriteString(text) },
 	})
@@ -66,7 +64,7 @@ func LessonIn(begin Begin, lesson *content.Lesson, seed uint64) (content.Problem
 	r.player = player
 	for i, block := range content.Blocks(lesson) {
 		if i > 0 {
-			if err := player.Wait(reading(seed), func() bool { return false }); err != nil {
+			if err := player.Wait(readingTime(seed), func() bool { return false }); err != nil {
 				return r.problems, err
 			}
 		}
@@ -77,9 +75,9 @@ func LessonIn(begin Begin, lesson *content.Lesson, seed uint64) (content.Problem
 	return r.problems, nil
 }
 
-// reading is how long a learner reads between two blocks: seeds are in turn a
+// readingTime is how long a learner reads between two blocks: seeds are in turn a
 // hurried one and a thorough one. What a lesson says must hold for both.
-func reading(seed uint64) time.Duration {
+func readingTime(seed uint64) time.Duration {
 	if seed%2 == 1 {
 		return time.Second
 	}
@@ -90,22 +88,22 @@ func (r *lessonRun) problem(line int, format string, args ...any) {
 	r.problems = append(r.problems, content.Problem{File: r.lesson.File, Line: line, Text: fmt.Sprintf(format, args...)})
 }
 
-func (r *lessonRun) ended(c Command) {
+func (r *lessonRun) ended(c engine.Command) {
 	syntax := c.Exit == statusSyntax && strings.Contains(c.Stderr, "syntax error")
 	if syntax || c.Exit == statusNotFound {
 		r.problem(r.line, "%s\nexit %d: %s", c.Cmd, c.Exit, c.Stderr)
 	}
 }
 
-var effectKinds = judge.Types(event.Command, event.Effect)
+var effectKinds = engine.EventTypes(event.Command, event.Effect)
 
 // checkEffects reports the effects of optional blocks. That of a background job can come during a later block.
 func (r *lessonRun) checkEffects(encoded []byte) {
-	if !judge.Is(encoded, effectKinds) {
+	if !engine.IsEvent(encoded, effectKinds) {
 		return
 	}
 	e, err := event.Decode(encoded)
-	if err != nil || e.Session != session {
+	if err != nil || e.Session != engine.PlayerSession {
 		return
 	}
 	if e.Type == event.Command && r.optional {
@@ -129,7 +127,7 @@ func (r *lessonRun) block(block content.Block) error {
 	if r.player.Incomplete() {
 		return fmt.Errorf("the block ends in the middle of a command")
 	}
-	if block.Output != nil && !shown.Matches(r.shown.String(), block.Output.Text) {
+	if block.Output != nil && !content.MatchesShown(r.shown.String(), block.Output.Text) {
 		r.problem(block.Output.Line, "the lesson shows\n%s\nbut with seed %d the output was\n%s",
 			block.Output.Text, r.player.Recording().Seed, r.shown.String())
 	}

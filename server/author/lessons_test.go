@@ -1,4 +1,4 @@
-package play
+package author
 
 import (
 	"fmt"
@@ -7,18 +7,17 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/internal/linktargets"
-	"quorumlab/internal/shown"
+	"quorumlab/internal/course/content"
 	"quorumlab/internal/test/realetcd"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/simtest/native"
+	"quorumlab/server/engine"
 )
 
 // TestLessonsHoldToTheirForm is what `quorumlab lesson check` says without a
 // world: parts, minutes, links.
 func TestLessonsHoldToTheirForm(t *testing.T) {
-	pages, err := linktargets.For(nil)
+	pages, err := LinkTargets(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,9 +36,9 @@ func lessons(t *testing.T) []*content.Lesson {
 }
 
 // typeBlocks runs a lesson, and returns its transcript and where that is not what the lesson shows.
-func typeBlocks(begin Begin, lesson *content.Lesson, seed uint64) (realetcd.Transcript, []string, error) {
+func typeBlocks(begin engine.Begin, lesson *content.Lesson, seed uint64) (realetcd.Transcript, []string, error) {
 	var observer realetcd.Observer
-	problems, err := LessonIn(func(o *Options, see func([]byte)) (Running, error) {
+	problems, err := LessonIn(func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
 		return begin(o, func(line []byte) { observer.See(line); see(line) })
 	}, lesson, seed)
 	var messages []string
@@ -73,7 +72,7 @@ func checkBlocks(t *testing.T, lesson *content.Lesson, record *realetcd.Record) 
 		}
 		var comparisons []realetcd.Comparison
 		var err error
-		if record != nil && reading(seed) == realetcd.Pause {
+		if record != nil && readingTime(seed) == realetcd.Pause {
 			comparisons, err = record.JudgeQuickly(realetcd.FromLesson(lesson), run)
 		} else {
 			_, err = run(1)
@@ -84,7 +83,7 @@ func checkBlocks(t *testing.T, lesson *content.Lesson, record *realetcd.Record) 
 		return append(problems, realetcd.Differences(comparisons)...)
 	}
 	if !Measures(lesson) {
-		native.Check(t, uint64(max(rotation.Round(), 1)), body)
+		native.Check(t, uint64(max(simtest.Round(), 1)), body)
 		return
 	}
 	for _, problem := range body(native.InWasm(t), max(native.WasmSeed(t), 1)) {
@@ -92,8 +91,10 @@ func checkBlocks(t *testing.T, lesson *content.Lesson, record *realetcd.Record) 
 	}
 }
 
-func beginWith(start native.Starter) Begin {
-	return func(o *Options, see func([]byte)) (Running, error) { return start(o.World, o.Seed, see) }
+func beginWith(start native.Starter) engine.Begin {
+	return func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
+		return start(o.World, o.Seed, see)
+	}
 }
 
 func TestLessonBlocks(t *testing.T) {
@@ -122,7 +123,7 @@ func TestReferenceBlocksRun(t *testing.T) {
 			continue // internal/test/realetcd/procedures runs these
 		}
 		if r.ID == "troubleshooting" {
-			continue // each block needs a new cluster; server/internal/logguide runs them
+			continue // each block needs a new cluster; server/site/build runs them
 		}
 		t.Run(r.ID, func(t *testing.T) {
 			for _, page := range splitByCluster(r) {
@@ -174,7 +175,7 @@ func TestOutputIsComparedWithWhatALessonShows(t *testing.T) {
 		{"OK\nlab: the lab does not simulate x\n", "OK\n", true},
 		{"OK\nlab: there is no member m9\n", "OK\n", false},
 	} {
-		if got := shown.Matches(test.output, test.shown); got != test.want {
+		if got := content.MatchesShown(test.output, test.shown); got != test.want {
 			t.Errorf("%q shown as %q: %v", test.output, test.shown, got)
 		}
 	}

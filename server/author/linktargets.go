@@ -1,19 +1,20 @@
-// Package linktargets lists the pages that a lesson may link to, other than lessons, without building the site.
-package linktargets
+package author
 
 import (
 	"path/filepath"
 	"slices"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
 )
+
+// This file lists the pages that a lesson may link to, other than lessons, without building the site.
 
 const catalog = "/exercises/"
 
-// For returns the addresses of the built-in pages, and of the exercises in the courses that the lessons belong to.
-func For(lessons []*content.Lesson) ([]string, error) {
+// LinkTargets returns the addresses of the built-in pages, and of the exercises in the courses that the lessons belong to.
+func LinkTargets(lessons []*content.Lesson) ([]string, error) {
 	pages, err := content.AllPages()
 	if err != nil {
 		return nil, err

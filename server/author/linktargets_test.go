@@ -1,4 +1,4 @@
-package linktargets
+package author
 
 import (
 	"os"
@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 func TestOnlyExercisesWithAPageAreTargets(t *testing.T) {
@@ -16,7 +16,7 @@ func TestOnlyExercisesWithAPageAreTargets(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	pages, err := For([]*content.Lesson{{Own: true, File: filepath.Join(course, "lessons/first/lesson.md")}})
+	pages, err := LinkTargets([]*content.Lesson{{Own: true, File: filepath.Join(course, "lessons/first/lesson.md")}})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"context"
@@ -9,8 +9,7 @@ import (
 	"strings"
 
 	"quorumlab/internal/readable"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // objectKind is a kind of Kubernetes object that goals can be about.
@@ -161,7 +160,7 @@ func (v Verifier) contentsAfter(ctx context.Context, d *Draft, seconds int) cont
 		}
 	}
 	found := contents{}
-	read := func(c play.Command) {
+	read := func(c engine.Command) {
 		for line := range strings.Lines(c.Stdout) {
 			var entry map[string]json.RawMessage
 			if slices.Contains(queries, c.Cmd) && json.Unmarshal([]byte(line), &entry) == nil {
@@ -171,8 +170,8 @@ func (v Verifier) contentsAfter(ctx context.Context, d *Draft, seconds int) cont
 			}
 		}
 	}
-	_, _ = play.Here{Module: v.Module}.Play(ctx, &play.Attempt{
-		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: v.Seeds[0], OnCommand: read,
+	_, _ = engine.Here{Module: v.Module}.Play(ctx, &engine.Attempt{
+		Exercise: engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: v.Seeds[0], OnCommand: read,
 		Script: e.Solution + sleep(seconds) + strings.Join(queries, "\n") + "\n", Checkpoints: v.Checkpoints,
 	})
 	return found

@@ -1,8 +1,4 @@
-// Package probe searches for misjudged attempts. It makes new ones of an exercise's
-// own scripts by small changes, each of which says whether the result still has to
-// pass, must not, or may do either, and shrinks what is a surprise to the smallest
-// script that shows it. It is under `quorumlab exercise probe`.
-package probe
+package author
 
 import (
 	"context"
@@ -13,20 +9,24 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
+	"quorumlab/server/engine/checkpoint"
 )
 
-// Attempt is one that was made by changes.
-type Attempt struct {
+// The code in probe*.go searches for misjudged attempts. It makes new ones of an exercise's
+// own scripts by small changes, each of which says whether the result still has to
+// pass, must not, or may do either, and shrinks what is a surprise to the smallest
+// script that shows it. It is under `quorumlab exercise probe`.
+
+// ProbeAttempt is one that was made by changes.
+type ProbeAttempt struct {
 	Exercise *exercises.Exercise // the variant that the seed is for
 	Seed     uint64
 	Base     string   // the script it was made of: solution, alternatives/x, wrong/y
 	Changes  []string // what was done to it
-	Expect   Expect
+	Expect   ProbeExpect
 	// Harmless is set by [Prober.Try] if the attempt passed, and its damage had no effect or was repaired.
 	Harmless bool
 
@@ -44,18 +44,18 @@ type applied struct {
 }
 
 // Script is what is typed.
-func (a *Attempt) Script() string { return join(a.units) }
+func (a *ProbeAttempt) Script() string { return probeJoin(a.units) }
 
 // Surprise is an attempt that was judged as it must not be.
 type Surprise struct {
-	Attempt *Attempt
+	Attempt *ProbeAttempt
 	Problem string
 	Script  string // the smallest that shows it
 }
 
-// Attempts makes n attempts at an exercise, the same for the same seed. Fewer come
+// ProbeAttempts makes n attempts at an exercise, the same for the same seed. Fewer come
 // back if its scripts give no more.
-func Attempts(e *exercises.Exercise, seed uint64, n int) []*Attempt {
+func ProbeAttempts(e *exercises.Exercise, seed uint64, n int) []*ProbeAttempt {
 	variant := e.ForSeed(seed)
 	r := randomFor(e, seed)
 	all := Sabotage(e, seed)
@@ -87,8 +87,8 @@ func randomFor(e *exercises.Exercise, seed uint64) *rand.Rand {
 }
 
 // draw makes one attempt; nil if a change does not apply.
-func draw(e *exercises.Exercise, seed uint64, r *rand.Rand) *Attempt {
-	a := &Attempt{Exercise: e, Seed: seed, Base: "solution"}
+func draw(e *exercises.Exercise, seed uint64, r *rand.Rand) *ProbeAttempt {
+	a := &ProbeAttempt{Exercise: e, Seed: seed, Base: "solution"}
 	script, good := e.Solution, true
 	if n := len(e.Alternatives); n > 0 && r.IntN(3) == 0 {
 		s := e.Alternatives[r.IntN(n)]
@@ -108,7 +108,7 @@ func draw(e *exercises.Exercise, seed uint64, r *rand.Rand) *Attempt {
 }
 
 // apply makes the script, and works out what has to come of it.
-func (a *Attempt) apply(good bool) bool {
+func (a *ProbeAttempt) apply(good bool) bool {
 	a.units, a.Changes = a.base, nil
 	keeps, adds := true, true
 	for _, do := range a.applied {
@@ -134,7 +134,7 @@ func (a *Attempt) apply(good bool) bool {
 
 // Prober plays attempts. Its executor has to be safe for concurrent use.
 type Prober struct {
-	Executor play.Executor
+	Executor engine.Executor
 	// Doubts: an attempt that may pass or not is a surprise as well if all deeds of a
 	// good script are in it and it does not pass. Somebody has to read its task.
 	Doubts bool
@@ -144,7 +144,7 @@ type Prober struct {
 
 // Try plays an attempt. It gives nil if that was judged as it should be; an error is
 // ctx's own.
-func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
+func (p Prober) Try(ctx context.Context, a *ProbeAttempt) (*Surprise, error) {
 	problem, err := p.problem(ctx, a, a.units)
 	if problem == "" || err != nil {
 		return nil, err
@@ -153,9 +153,9 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 		return &Surprise{a, problem, a.Script()}, nil
 	}
 	if a.Expect == Passes || a.whole { // if the script fails by itself, the changes are not the cause
-		unchanged := &Attempt{Exercise: a.Exercise, Seed: a.Seed, Base: a.Base, Changes: []string{"no change"}, Expect: Passes}
+		unchanged := &ProbeAttempt{Exercise: a.Exercise, Seed: a.Seed, Base: a.Base, Changes: []string{"no change"}, Expect: Passes}
 		if was, err := p.problem(ctx, unchanged, a.base); was != "" || err != nil {
-			return &Surprise{unchanged, was, join(a.base)}, err
+			return &Surprise{unchanged, was, probeJoin(a.base)}, err
 		}
 	}
 	if a.remains != "" {
@@ -169,7 +169,7 @@ func (p Prober) Try(ctx context.Context, a *Attempt) (*Surprise, error) {
 		return &Surprise{a, problem, a.Script()}, nil
 	}
 	units, problem, err := p.shrink(ctx, a, problem)
-	return &Surprise{a, problem, join(units)}, err
+	return &Surprise{a, problem, probeJoin(units)}, err
 }
 
 const (
@@ -179,24 +179,24 @@ const (
 	passes = "passes"
 )
 
-func (p Prober) play(ctx context.Context, a *Attempt, units []unit) (*play.Outcome, error) {
+func (p Prober) play(ctx context.Context, a *ProbeAttempt, units []unit) (*engine.Outcome, error) {
 	e := a.Exercise
-	return p.Executor.Play(ctx, &play.Attempt{
-		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: a.Seed, Script: join(units), Grace: play.Grace(&e.Spec),
+	return p.Executor.Play(ctx, &engine.Attempt{
+		Exercise: engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: a.Seed, Script: probeJoin(units), Grace: engine.Grace(&e.Spec),
 		Checkpoints: p.Checkpoints,
 	})
 }
 
 // problem says what is wrong with the judgement of a script; empty if nothing is.
-func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, error) {
+func (p Prober) problem(ctx context.Context, a *ProbeAttempt, units []unit) (string, error) {
 	outcome, err := p.play(ctx, a, units)
-	var stuck *play.Stuck
+	var stuck *engine.Stuck
 	switch {
 	case ctx.Err() != nil:
 		return "", ctx.Err()
 	case errors.As(err, &stuck): // it waits for somebody, as some of these have to
 		return "", nil
-	case errors.As(err, new(*play.Lost)):
+	case errors.As(err, new(*engine.Lost)):
 		return crashed + err.Error(), nil
 	case err != nil:
 		return err.Error(), nil
@@ -214,7 +214,7 @@ func (p Prober) problem(ctx context.Context, a *Attempt, units []unit) (string, 
 	return "", nil
 }
 
-func why(v *judge.Verdict) string {
+func why(v *engine.Verdict) string {
 	for i := range v.Steps {
 		if s := &v.Steps[i]; s.State != grader.Passed {
 			return fmt.Sprintf("stops at %s: %s", s.ID, s.Reason())
@@ -224,7 +224,7 @@ func why(v *judge.Verdict) string {
 }
 
 // shrink leaves out changes, and then lines, as long as the surprise stays.
-func (p Prober) shrink(ctx context.Context, a *Attempt, problem string) ([]unit, string, error) {
+func (p Prober) shrink(ctx context.Context, a *ProbeAttempt, problem string) ([]unit, string, error) {
 	good := !strings.HasPrefix(a.Base, "wrong/")
 	for i := 0; i < len(a.applied) && len(a.applied) > 1; {
 		fewer := *a

@@ -1,11 +1,11 @@
-package probe
+package author
 
 import (
 	"slices"
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/damage"
+	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
 )
 
@@ -13,19 +13,19 @@ import (
 type harm struct {
 	name string
 	kind damage.Kind
-	on   place
+	on   probePlace
 	// do succeeds only if it has broken something that worked.
 	do string
 	// remains succeeds if that is still broken, and still matters. It must not rely on the audit that it tests.
 	remains string
 }
 
-// place says which machines an entry applies to.
-type place int
+// probePlace says which machines an entry applies to.
+type probePlace int
 
 const (
-	plainMember place = iota // in a cluster without a topology
-	tlsMember                // the same, with TLS
+	plainMember probePlace = iota // in a cluster without a topology
+	tlsMember                     // the same, with TLS
 	etcdHost
 	controlPlane
 	worker
@@ -48,18 +48,18 @@ var (
 )
 
 // removes returns an entry that deletes a file, which matters while a command succeeds.
-func removes(name string, kind damage.Kind, on place, file, matters string) harm {
+func removes(name string, kind damage.Kind, on probePlace, file, matters string) harm {
 	return harm{name, kind, on, matters + " && ssh HOST rm " + file, matters + " && ssh HOST test ! -e " + file}
 }
 
 // blocks returns an entry that rejects connections to a port.
-func blocks(name string, kind damage.Kind, on place, port, matters string) harm {
+func blocks(name string, kind damage.Kind, on probePlace, port, matters string) harm {
 	rule := " INPUT -p tcp --dport " + port + " -j REJECT"
 	return harm{name, kind, on, matters + " && ssh HOST iptables -I" + rule, matters + " && ssh HOST iptables -C" + rule}
 }
 
 // disables returns an entry after which a service still runs, but would not start at the next boot.
-func disables(on place, service string) harm {
+func disables(on probePlace, service string) harm {
 	enabled := "ssh HOST systemctl is-enabled " + service
 	return harm{
 		service + " disabled", damage.Restart, on, enabled + " && ssh HOST systemctl disable " + service,
@@ -67,12 +67,12 @@ func disables(on place, service string) harm {
 	}
 }
 
-func stops(kind damage.Kind, on place, service string) harm {
+func stops(kind damage.Kind, on probePlace, service string) harm {
 	active := "ssh HOST systemctl is-active " + service
 	return harm{service + " stopped", kind, on, active + " && ssh HOST systemctl stop " + service, "! " + active}
 }
 
-var catalog = []harm{
+var probeCatalog = []harm{
 	{"a member stopped", damage.Member, plainMember, serves + " && lab stop HOST", holds("M in members and not M.up")},
 	{"a member paused", damage.Member, plainMember, serves + " && lab pause HOST", holds(`M in members and M.state == "paused"`)},
 	{
@@ -168,7 +168,7 @@ var catalog = []harm{
 }
 
 // candidates returns the machines of a cluster that an entry may apply to. On a bare machine, the learner decides.
-func candidates(world *recording.World, on place) (machines []recording.Computer) {
+func candidates(world *recording.World, on probePlace) (machines []recording.Computer) {
 	if !world.HasComputers() {
 		for i := 1; i <= world.Members && (on == plainMember || on == tlsMember && world.Secure()); i++ {
 			m := world.Machine(i)

@@ -1,4 +1,4 @@
-package probe
+package author
 
 import (
 	"encoding/base64"
@@ -9,14 +9,14 @@ import (
 	"strings"
 )
 
-// Expect is what must come of an attempt.
-type Expect string
+// ProbeExpect is what must come of an attempt.
+type ProbeExpect string
 
 // What is expected of an attempt.
 const (
-	Passes   Expect = "has to pass"
-	Fails    Expect = "must not pass"
-	Anything Expect = "may pass or not" // it is only looked at for nonsense
+	Passes   ProbeExpect = "has to pass"
+	Fails    ProbeExpect = "must not pass"
+	Anything ProbeExpect = "may pass or not" // it is only looked at for nonsense
 )
 
 // change is one way to make another attempt of a script. It gives nil where it does
@@ -102,7 +102,7 @@ func repeat(k kind) func([]unit, *rand.Rand) []unit {
 			return nil
 		}
 		i := at[r.IntN(len(at))]
-		if waits.MatchString(units[i].text) {
+		if probeWaits.MatchString(units[i].text) {
 			return nil // time is another matter
 		}
 		return slices.Insert(slices.Clone(units), i, units[i])
@@ -118,7 +118,7 @@ func tooEarly(units []unit, r *rand.Rand) []unit {
 	return append([]unit{units[at[r.IntN(len(at))]]}, units...)
 }
 
-var waits = regexp.MustCompile(`\b(sleep|wait|until|timeout)\b`)
+var probeWaits = regexp.MustCompile(`\b(sleep|wait|until|timeout)\b`)
 
 var aMember = regexp.MustCompile(`\bm[123]\b|10\.0\.0\.1[123]\b`)
 

@@ -1,4 +1,4 @@
-package probe
+package author
 
 import (
 	"context"
@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/exercises"
-	"quorumlab/lab/damage"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
 )
 
@@ -17,7 +17,7 @@ const maxTries = 3
 
 // Sabotage returns attempts that run the solution with damage, none of which may pass: each entry of the catalog at the
 // end, and one entry after each action. Entries that `allow` excuses are left out.
-func Sabotage(e *exercises.Exercise, seed uint64) (all []*Attempt) {
+func Sabotage(e *exercises.Exercise, seed uint64) (all []*ProbeAttempt) {
 	e = e.ForSeed(seed)
 	r := randomFor(e, seed)
 	work, last := unitsOf(e.Solution), []unit(nil)
@@ -34,14 +34,14 @@ func Sabotage(e *exercises.Exercise, seed uint64) (all []*Attempt) {
 		if position == len(work) { // the pause lets the steps pass first, so that only the final check can notice
 			line, when = slices.Insert(line, 0, unit{text: "sleep 20"}), "at the end"
 		}
-		all = append(all, &Attempt{
+		all = append(all, &ProbeAttempt{
 			Exercise: e, Seed: seed, Base: "solution", Changes: []string{h.name + " " + when}, Expect: Fails,
 			units: slices.Concat(work[:position], line, work[position:], last), remains: h.remains,
 		})
 	}
 
 	var harms []harm
-	for _, h := range catalog {
+	for _, h := range probeCatalog {
 		machines := slices.DeleteFunc(candidates(&e.World, h.on), func(m recording.Computer) bool {
 			return e.Spec.Allow.Unexcused([]damage.Finding{{Kind: h.kind, Machines: []string{m.Name}}}) == nil
 		})
@@ -78,7 +78,7 @@ func firstLine(text string) string {
 // damageRemains plays an attempt with damage again, and reports whether it passes while that damage is still there. The
 // solution may repair it, or replace its machine. One run must show both, because a native player can elect another
 // leader each time. An attempt has no output, so a line waits forever if the damage is gone.
-func (p Prober) damageRemains(ctx context.Context, a *Attempt) (bool, error) {
+func (p Prober) damageRemains(ctx context.Context, a *ProbeAttempt) (bool, error) {
 	problem, err := p.problem(ctx, a, append(slices.Clone(a.units), unit{text: a.remains + " || read"}))
 	return problem == passes, err
 }

@@ -1,4 +1,4 @@
-package probe
+package author
 
 import (
 	"slices"
@@ -6,7 +6,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/internal/shellparse"
+	"quorumlab/lab/machine/shellparse"
 )
 
 // unit is a part of a script that is typed as a whole: a line, or the lines of a
@@ -178,8 +178,8 @@ func asks(c *syntax.CallExpr) bool {
 	return known.isOne(looking)
 }
 
-// join makes a script of its parts.
-func join(units []unit) string {
+// probeJoin makes a script of its parts.
+func probeJoin(units []unit) string {
 	var b strings.Builder
 	for _, u := range units {
 		b.WriteString(u.text + "\n")

@@ -1,4 +1,4 @@
-package probe
+package author
 
 import (
 	"context"
@@ -8,12 +8,11 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/lab/damage"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 const script = `# a comment
@@ -51,8 +50,8 @@ func TestUnits(t *testing.T) {
 			t.Errorf("unit %d is %q, of kind %d; expected %q and %d", i, u.text, u.kind, w.begins, w.kind)
 		}
 	}
-	if again := unitsOf(join(units)); join(again) != join(units) || !strings.Contains(units[3].text, "inside") {
-		t.Errorf("taken apart and put together: %s", join(again))
+	if again := unitsOf(probeJoin(units)); probeJoin(again) != probeJoin(units) || !strings.Contains(units[3].text, "inside") {
+		t.Errorf("taken apart and put together: %s", probeJoin(again))
 	}
 	if unitsOf("for i in") != nil {
 		t.Error("half a command has units")
@@ -80,14 +79,14 @@ func TestForms(t *testing.T) {
 // Every change gives a script again, and leaves alone what it was made of.
 func TestChanges(t *testing.T) {
 	units := unitsOf(script)
-	before := join(units)
+	before := probeJoin(units)
 	for i := range changes {
 		c := &changes[i]
 		made := c.make(units, rand.New(rand.NewPCG(1, uint64(i))))
-		if len(made) == 0 || join(made) == before || unitsOf(join(made)) == nil {
-			t.Errorf("%s makes of it:\n%s", c.name, join(made))
+		if len(made) == 0 || probeJoin(made) == before || unitsOf(probeJoin(made)) == nil {
+			t.Errorf("%s makes of it:\n%s", c.name, probeJoin(made))
 		}
-		if join(units) != before {
+		if probeJoin(units) != before {
 			t.Fatalf("%s has changed the script itself", c.name)
 		}
 	}
@@ -96,25 +95,25 @@ func TestChanges(t *testing.T) {
 // judgeOf is an executor whose grader passes what holds certain words.
 type judgeOf struct{ wants, refuses string }
 
-func (j judgeOf) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
+func (j judgeOf) Play(_ context.Context, a *engine.Attempt) (*engine.Outcome, error) {
 	v := grader.Verdict{Complete: true, Steps: []grader.StepReport{{ID: "done", State: grader.Failed, Seen: "nothing"}}}
 	if strings.Contains(a.Script, j.wants) && (j.refuses == "" || !strings.Contains(a.Script, j.refuses)) {
 		v.Passed, v.Steps[0].State = true, grader.Passed
 	}
-	return &play.Outcome{Verdict: &judge.Verdict{Verdict: v}}, nil
+	return &engine.Outcome{Verdict: &engine.Verdict{Verdict: v}}, nil
 }
 
 func TestSurprises(t *testing.T) {
 	e := &exercises.Exercise{ID: "x", Solution: "lab status\nlab kill m1\netcdctl put name Jane\n"}
 	e.Variants = []*exercises.Exercise{e}
-	attempts := Attempts(e, 1, 60)
-	if again := Attempts(e, 1, 60); len(attempts) < 40 || len(again) != len(attempts) || again[7].Script() != attempts[7].Script() {
+	attempts := ProbeAttempts(e, 1, 60)
+	if again := ProbeAttempts(e, 1, 60); len(attempts) < 40 || len(again) != len(attempts) || again[7].Script() != attempts[7].Script() {
 		t.Fatalf("%d attempts, and then %d", len(attempts), len(again))
 	}
 	for _, test := range []struct {
 		name   string
 		judge  judgeOf
-		expect Expect
+		expect ProbeExpect
 		script string // the smallest that shows it
 	}{
 		{"a grader that knows one form", judgeOf{wants: "put name Jane", refuses: "txn"}, Passes, "lab status\nlab kill m1\nprintf '\\nput name Jane\\n\\n\\n' | timeout 5 etcdctl txn\n"},
@@ -138,12 +137,12 @@ func TestSurprises(t *testing.T) {
 // blind passes every attempt. Its line that asks whether damage remains waits forever if the answer is no.
 type blind struct{ remains bool }
 
-func (b blind) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
+func (b blind) Play(_ context.Context, a *engine.Attempt) (*engine.Outcome, error) {
 	lines := strings.Split(strings.TrimSpace(a.Script), "\n")
 	if last := lines[len(lines)-1]; !b.remains && strings.HasSuffix(last, "|| read") {
-		return nil, &play.Stuck{Line: last}
+		return nil, &engine.Stuck{Line: last}
 	}
-	return &play.Outcome{Verdict: &judge.Verdict{Verdict: grader.Verdict{Passed: true}}}, nil
+	return &engine.Outcome{Verdict: &engine.Verdict{Verdict: grader.Verdict{Passed: true}}}, nil
 }
 
 func TestDamageIsASurpriseOnlyIfItRemains(t *testing.T) {
@@ -199,12 +198,12 @@ func TestNonsense(t *testing.T) {
 
 type crashing struct{}
 
-func (crashing) Play(context.Context, *play.Attempt) (*play.Outcome, error) {
-	return nil, &play.Lost{Why: errors.New("out of memory")}
+func (crashing) Play(context.Context, *engine.Attempt) (*engine.Outcome, error) {
+	return nil, &engine.Lost{Why: errors.New("out of memory")}
 }
 
 func TestACrashIsReportedAlthoughTheBaseCrashesToo(t *testing.T) {
-	a := &Attempt{Exercise: &exercises.Exercise{}, Expect: Passes, units: unitsOf("etcdctl put a b\n")}
+	a := &ProbeAttempt{Exercise: &exercises.Exercise{}, Expect: Passes, units: unitsOf("etcdctl put a b\n")}
 	surprise, err := Prober{Executor: crashing{}}.Try(t.Context(), a)
 	if err != nil || surprise == nil || !strings.Contains(surprise.Problem, "out of memory") {
 		t.Errorf("got %+v, %v", surprise, err)
@@ -213,7 +212,7 @@ func TestACrashIsReportedAlthoughTheBaseCrashesToo(t *testing.T) {
 
 func TestAScriptThatFailsUnchangedIsReported(t *testing.T) {
 	const base = "etcdctl put a b\n"
-	a := &Attempt{Exercise: &exercises.Exercise{}, Expect: Passes, base: unitsOf(base), units: unitsOf("lab status\n" + base)}
+	a := &ProbeAttempt{Exercise: &exercises.Exercise{}, Expect: Passes, base: unitsOf(base), units: unitsOf("lab status\n" + base)}
 	surprise, err := Prober{Executor: judgeOf{wants: "Jane"}}.Try(t.Context(), a)
 	if err != nil || surprise == nil || surprise.Script != base {
 		t.Errorf("got %+v, %v", surprise, err)

@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"fmt"
@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/grader"
-	"quorumlab/lab/damage"
+	"quorumlab/lab/observe/damage"
 )
 
 // Exceptions returns what `allow.broken` must be for the run's end state to pass, or nil if the audit found nothing.

@@ -1,13 +1,13 @@
-package authoring
+package author
 
 import (
 	"slices"
 	"testing"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/lab/damage"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/damage"
 )
 
 func TestProposalReplacesWhatDoesNotCoverTheEndState(t *testing.T) {

@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"errors"
@@ -8,18 +8,18 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // Run collects the events of a recording.
 type Run struct{ events [][]byte }
 
 // chatter is most of a run's events. Neither goals nor scripts depend on it.
-var chatter = judge.Types(event.Send, event.Deliver, event.Drop, event.Resend, event.Log, event.Scrape, event.Why)
+var chatter = engine.EventTypes(event.Send, event.Deliver, event.Drop, event.Resend, event.Log, event.Scrape, event.Why)
 
 // See takes the next event.
 func (r *Run) See(line []byte) {
-	if !judge.Is(line, chatter) {
+	if !engine.IsEvent(line, chatter) {
 		r.events = append(r.events, slices.Clone(line))
 	}
 }

@@ -1,6 +1,4 @@
-// Package authoring helps the authors of exercises. It turns a recorded run into a draft, and explains the failures of
-// an exercise's own scripts.
-package authoring
+package author
 
 import (
 	"fmt"
@@ -8,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // usageError recognizes a typo in the tools whose exit status does not tell it from a failure, such as systemctl.
@@ -82,7 +80,7 @@ func (t *Trace) Failures() (all []string) {
 }
 
 // Checks describes the command that ended the check of each step that has not passed.
-func (t *Trace) Checks(v *judge.Verdict) (all []string) {
+func (t *Trace) Checks(v *engine.Verdict) (all []string) {
 	for i, step := range v.Steps {
 		e := t.checks[t.Exercise.Spec.Steps[i].Script]
 		if step.State != grader.Passed && e != nil && t.Exercise.Locate(e) != "" {

@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"cmp"
@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/internal/readable"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // TypedScript finds the commands of an attempt in the file that they come from.
@@ -18,7 +18,7 @@ type TypedScript struct {
 
 // Failure describes a failed command and where it is, or returns "" for a successful one. It must get every command, in
 // order, because a script can repeat one.
-func (s *TypedScript) Failure(c play.Command) string {
+func (s *TypedScript) Failure(c engine.Command) string {
 	where, lines := s.File, strings.Split(s.Text, "\n")
 	first, _, _ := strings.Cut(c.Cmd, "\n")
 	for i := s.linesRun; i < len(lines); i++ {

@@ -1,4 +1,4 @@
-package authoring
+package author
 
 import (
 	"cmp"
@@ -11,13 +11,11 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/readable"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
+	"quorumlab/server/engine/checkpoint"
 )
 
 const noGoal = "No goal was found: the repair changed no machine, link, disk, member, alarm, key, service or workload " +
@@ -29,7 +27,7 @@ const maxOmissions = 12
 
 // Verifier runs a draft with several seeds.
 type Verifier struct {
-	Module *host.Module
+	Module *engine.Module
 	// Seeds begins with the seed of the run.
 	Seeds []uint64
 	// Progress is told what is about to run.
@@ -177,21 +175,21 @@ func (v Verifier) NoteUngraded(ctx context.Context, d *Draft) {
 
 func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, seed uint64, solve bool, t *trial) error {
 	t.trace.Exercise = e
-	attempt := &play.Attempt{
-		Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
-		Seed:     seed, Grace: play.Grace(&e.Spec), OnScript: t.trace.See, Checkpoints: v.Checkpoints,
+	attempt := &engine.Attempt{
+		Exercise: engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec},
+		Seed:     seed, Grace: engine.Grace(&e.Spec), OnScript: t.trace.See, Checkpoints: v.Checkpoints,
 	}
 	var failed []string
 	if solve {
 		attempt.Script = e.Solution
 		script := TypedScript{File: path.Join(e.Dir, "solution.sh"), Text: e.Solution}
-		attempt.OnCommand = func(c play.Command) {
+		attempt.OnCommand = func(c engine.Command) {
 			if text := script.Failure(c); text != "" && !d.failedInRun(c) {
 				failed = append(failed, text)
 			}
 		}
 	}
-	outcome, err := play.Here{Module: v.Module}.Play(ctx, attempt)
+	outcome, err := engine.Here{Module: v.Module}.Play(ctx, attempt)
 	t.problems, t.warnings = t.trace.Failures(), failed
 	if err != nil {
 		return err
@@ -208,7 +206,7 @@ func (v Verifier) play(ctx context.Context, d *Draft, e *exercises.Exercise, see
 }
 
 // failedInRun reports whether a command of the solution also failed in the recorded run.
-func (d *Draft) failedInRun(c play.Command) bool {
+func (d *Draft) failedInRun(c engine.Command) bool {
 	return slices.ContainsFunc(d.solution, func(a action) bool {
 		return (a.code != 0 || a.stopped) && strings.Contains(c.Cmd, a.text)
 	})

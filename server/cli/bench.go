@@ -1,5 +1,4 @@
-// Package benchcmd is `quorumlab bench`.
-package benchcmd
+package cli
 
 import (
 	"bytes"
@@ -17,12 +16,11 @@ import (
 	"github.com/andybalholm/brotli"
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/console"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/server/engine"
 	"quorumlab/server/site"
+	"quorumlab/server/site/course"
 )
 
 // figures are what bench prints. "PerS" means per second of real time; an "x"
@@ -67,14 +65,14 @@ type measured struct {
 }
 
 type bench struct {
-	module     *host.Module
+	module     *engine.Module
 	runs       []measured
 	figures    figures
 	recordings string // folder; empty: not kept
 	long       bool
 }
 
-func Command(source *labsource.Source) *cobra.Command {
+func BenchCommand(source *course.LabSource) *cobra.Command {
 	b := &bench{}
 	cmd := &cobra.Command{
 		Use:   "bench",
@@ -87,7 +85,7 @@ Run it on an otherwise idle machine.`,
 
   # Also simulate 7 members at 10 writes/s for one hour
   quorumlab bench --long`,
-		Args: cli.NoArgs,
+		Args: NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if err := b.prepare(cmd.Context(), source); err != nil {
 				return err
@@ -109,13 +107,13 @@ Run it on an otherwise idle machine.`,
 	return cmd
 }
 
-func (b *bench) prepare(ctx context.Context, source *labsource.Source) error {
+func (b *bench) prepare(ctx context.Context, source *course.LabSource) error {
 	wasm, err := source.Wasm()
 	if err != nil {
 		return err
 	}
 	start := time.Now()
-	if b.module, err = source.Telling(host.Compile)(ctx, wasm, source.CacheDir()); err != nil {
+	if b.module, err = source.Telling(engine.Compile)(ctx, wasm, source.CacheDir()); err != nil {
 		return err
 	}
 	b.figures = figures{
@@ -258,7 +256,7 @@ func (b *bench) replay(ctx context.Context, members int) error {
 		}
 	}
 	start := time.Now()
-	result, err := b.module.Replay(ctx, &t.rec, host.Options{OnEvent: func([]byte) {}})
+	result, err := b.module.Replay(ctx, &t.rec, engine.Options{OnEvent: func([]byte) {}})
 	if err != nil {
 		return err
 	}
@@ -287,7 +285,7 @@ func (b *bench) hour(ctx context.Context) error {
 
 // timed is one run with its recording.
 type timed struct {
-	run   *host.Run
+	run   *engine.Run
 	rec   recording.Recording
 	began time.Time
 	exits int
@@ -300,7 +298,7 @@ func (b *bench) begin(ctx context.Context, world recording.World) (*timed, error
 		Format: recording.Format, Lab: b.module.SHA256(), World: world, Seed: benchSeed, Inputs: []recording.Input{},
 	}
 	var err error
-	t.run, err = b.module.Start(ctx, t.rec.World, benchSeed, host.Options{OnEvent: t.see})
+	t.run, err = b.module.Start(ctx, t.rec.World, benchSeed, engine.Options{OnEvent: t.see})
 	return t, err
 }
 

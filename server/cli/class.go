@@ -1,5 +1,4 @@
-// Package classcmd is `quorumlab class`.
-package classcmd
+package cli
 
 import (
 	"cmp"
@@ -13,13 +12,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/publicurl"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshopserver"
+	"quorumlab/internal/console"
+	"quorumlab/internal/datadir"
+	"quorumlab/server/workshop/publicurl"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/workshopserver"
 )
 
 var errNoData = errors.New("--data is required: use the same directory as for `serve --data`. " +
@@ -58,12 +56,12 @@ func showHelp(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 // storeCommand is the body of a command that needs the database.
 type storeCommand = func(cmd *cobra.Command, store *store.Store, args []string) error
 
-func Command() *cobra.Command {
+func ClassCommand() *cobra.Command {
 	cmd := &cobra.Command{Use: "class", Short: "Manage the workshop database", Example: "  quorumlab class link --data ~/class\n  quorumlab class backup --data ~/class monday.sqlite"}
-	cmd.Args, cmd.RunE = cli.NoArgs, showHelp
+	cmd.Args, cmd.RunE = NoArgs, showHelp
 	var folder, base string
-	database := cli.DatabaseFlag(cmd.PersistentFlags())
-	cmd.PersistentPreRunE = func(*cobra.Command, []string) error { return cli.CheckLocation(folder, database()) }
+	database := DatabaseFlag(cmd.PersistentFlags())
+	cmd.PersistentPreRunE = func(*cobra.Command, []string) error { return CheckLocation(folder, database()) }
 	with := func(run storeCommand) func(*cobra.Command, []string) error {
 		return func(cmd *cobra.Command, args []string) (err error) {
 			store, err := openStore(cmd.Context(), folder, database())
@@ -156,7 +154,7 @@ restore that file to undo the restore. The server deletes it after 30 days.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if database() != "" {
 				return errors.New("restore cannot replace a PostgreSQL database. Run `quorumlab class restore --data DIR FILE` " +
-					"without $" + cli.DatabaseVariable + ", then `quorumlab class move --from DIR --to URL` with an empty database. " +
+					"without $" + DatabaseVariable + ", then `quorumlab class move --from DIR --to URL` with an empty database. " +
 					"For a pg_dump backup, use pg_restore")
 			} else if folder == "" {
 				return errNoData

@@ -1,4 +1,4 @@
-package classcmd
+package cli
 
 import (
 	"errors"
@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
 )
 
 func allowCommand(with func(storeCommand) func(*cobra.Command, []string) error) *cobra.Command {

@@ -1,4 +1,4 @@
-package classcmd
+package cli
 
 import (
 	"cmp"
@@ -11,12 +11,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/remote"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/signinstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/signinstore"
 )
 
 const registrationLinkLife = 7 * 24 * time.Hour
@@ -35,7 +34,7 @@ func (l ltiCommands) command() *cobra.Command {
 server. You can run it while the server is running. See docs/host/lms-setup.md in the
 repository.`,
 		Example: "  quorumlab class lti link --data ~/class\n  quorumlab class lti list --data ~/class",
-		Args:    cli.NoArgs,
+		Args:    NoArgs,
 		RunE:    showHelp,
 	}
 	cmd.AddCommand(l.link(), l.config(), l.add(), l.set(), l.list(), l.remove(), l.rotateKey())
@@ -45,7 +44,7 @@ repository.`,
 // withURL adds --url to a command that prints the server's addresses.
 func (l ltiCommands) withURL(cmd *cobra.Command, do func(cmd *cobra.Command, s *store.Store, base string) error) *cobra.Command {
 	flag := cmd.Flags().String("url", "", "public `URL` of the server (default: its URL when it last started)")
-	cmd.Args = cli.NoArgs
+	cmd.Args = NoArgs
 	cmd.RunE = l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
 		base, err := l.publicURL(cmd, s, *flag)
 		if err != nil {
@@ -112,7 +111,7 @@ func platformFlags(cmd *cobra.Command) func(*lti.Platform) {
 	flags.String("token-url", "", "`URL` of the access token endpoint of the LMS")
 	flags.String("key-set-url", "", "`URL` of the public keys of the LMS")
 	flags.String("audience", "", "`AUDIENCE` of access token requests (default: --token-url)")
-	cli.AllowEmpty(flags, "name", "audience")
+	AllowEmpty(flags, "name", "audience")
 	allowed := flags.StringSlice("deployment", nil, "accept launches from the deployment with this `ID`")
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		// Without a deployment, a registration would accept that of the first launch.
@@ -145,7 +144,7 @@ func platformFlags(cmd *cobra.Command) func(*lti.Platform) {
 
 func (l ltiCommands) add() *cobra.Command {
 	cmd := &cobra.Command{
-		Use: "add", Short: "Register an LMS by hand", Args: cli.NoArgs,
+		Use: "add", Short: "Register an LMS by hand", Args: NoArgs,
 		Long: `add registers an LMS with the values that it shows after you have entered those of
 "quorumlab class lti config". Without --deployment, the first launch sets the
 deployment, and any other is refused.`,
@@ -228,7 +227,7 @@ func printPlatform(cmd *cobra.Command, p *lti.Platform) {
 
 func (l ltiCommands) list() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: "List the registrations", Args: cli.NoArgs, Example: "  quorumlab class lti list --data ~/class",
+		Use: "list", Short: "List the registrations", Args: NoArgs, Example: "  quorumlab class lti list --data ~/class",
 		RunE: l.with(func(cmd *cobra.Command, s *store.Store, _ []string) error {
 			all, err := s.LTI.Platforms(cmd.Context())
 			for _, p := range all {
@@ -261,7 +260,7 @@ instructors connect their courses again, everyone finds their work.`,
 
 func (l ltiCommands) rotateKey() *cobra.Command {
 	return &cobra.Command{
-		Use: "rotate-key", Short: "Sign with the next key", Args: cli.NoArgs,
+		Use: "rotate-key", Short: "Sign with the next key", Args: NoArgs,
 		Long: `rotate-key starts to sign with the next key, which the key set already has. The
 key set keeps the previous key until the next rotation. If you pasted the key
 into an LMS, paste the new one from "quorumlab class lti config".`,

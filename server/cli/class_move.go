@@ -1,4 +1,4 @@
-package classcmd
+package cli
 
 import (
 	"cmp"
@@ -7,9 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/internal/console"
+	"quorumlab/server/workshop/store"
 )
 
 func moveCommand(database func() string) *cobra.Command {
@@ -25,24 +24,24 @@ The target must have no accounts or workshops. move reads the copy back and
 compares it with the source before it commits. It leaves the source unchanged.
 If it fails or is interrupted, the target stays empty and you can run it again.
 
-If you omit --from or --to, move uses $` + cli.DatabaseVariable + ` in its place.`,
+If you omit --from or --to, move uses $` + DatabaseVariable + ` in its place.`,
 		Example: `  quorumlab class move --from ~/class --to postgres://quorumlab@db.example.org/quorumlab
   quorumlab class move --from postgres://quorumlab@db.example.org/quorumlab --to ~/class-2`,
-		Args: cli.NoArgs,
+		Args: NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			unused := []string{"data"}
 			if from != "" && to != "" {
 				unused = append(unused, "database")
 			}
-			if err := cli.RefuseUnused(cmd.Flags(), "has no effect here: move uses --from and --to", unused...); err != nil {
+			if err := RefuseUnused(cmd.Flags(), "has no effect here: move uses --from and --to", unused...); err != nil {
 				return err
 			}
 			from, to := cmp.Or(from, database()), cmp.Or(to, database())
-			if from == "" || to == "" || cli.IsDatabaseURL(from) == cli.IsDatabaseURL(to) {
+			if from == "" || to == "" || IsDatabaseURL(from) == IsDatabaseURL(to) {
 				return errors.New("one of --from and --to must be a data directory, and the other a postgres:// URL")
 			}
 			move, next, rows := store.MoveToPostgres, "`quorumlab serve --database` and `quorumlab grader`", 0
-			if cli.IsDatabaseURL(from) {
+			if IsDatabaseURL(from) {
 				move, next = store.MoveToSQLite, "`quorumlab serve --data "+to+"`"
 			}
 			err := move(cmd.Context(), from, to, func(table store.TableCopy) {

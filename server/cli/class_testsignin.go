@@ -1,4 +1,4 @@
-package classcmd
+package cli
 
 import (
 	"fmt"
@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 const signInTestLife = 24 * time.Hour

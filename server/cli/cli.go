@@ -1,4 +1,3 @@
-// Package cli has the flags and argument checks that several commands share. Each command is a package below it.
 package cli
 
 import (

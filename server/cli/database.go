@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/server/internal/postgres"
+	"quorumlab/server/workshop/postgres"
 )
 
 const DatabaseVariable = "QUORUMLAB_DATABASE"

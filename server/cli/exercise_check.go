@@ -1,4 +1,4 @@
-package exercisecmd
+package cli
 
 import (
 	"errors"
@@ -7,15 +7,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/attempts"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/server/author"
+	"quorumlab/server/site/course"
 )
 
-func checkCommand(source *labsource.Source) *cobra.Command {
-	c := &attempts.Check{}
-	with := attempts.Executors{Source: source}
+func checkCommand(source *course.LabSource) *cobra.Command {
+	c := &author.Check{}
+	with := author.Executors{Source: source}
 	var keep string
 	var confirm, reproduce bool
 	cmd := &cobra.Command{
@@ -46,7 +44,7 @@ fails or crashes only sometimes.`,
   quorumlab exercise check --seeds 1 --attempt solution exercises/kill-the-leader
   quorumlab exercise check --seeds 200 --player 'node dist/player.js' --keep dist/prove-exercises.jsonl`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.CheckSeeds(c.First, c.Seeds, with.Jobs); err != nil {
+			if err := CheckSeeds(c.First, c.Seeds, with.Jobs); err != nil {
 				return err
 			}
 			if err := checkPlayerFlags(with.Player, keep, confirm, reproduce); err != nil {
@@ -56,7 +54,7 @@ fails or crashes only sometimes.`,
 			if err != nil {
 				return with.WithQuotingHint(err)
 			}
-			if err := attempts.Untested(all); err != nil && !c.Draft {
+			if err := author.Untested(all); err != nil && !c.Draft {
 				return fmt.Errorf("%w\nTo run the attempts that exist, add --draft", err)
 			}
 			if err := with.Start(cmd.Context()); err != nil {
@@ -64,17 +62,17 @@ fails or crashes only sometimes.`,
 			}
 			defer with.Stop()
 			if keep != "" {
-				if c.Results, err = attempts.OpenResults(keep, with.Lab); err != nil {
+				if c.Results, err = author.OpenResults(keep, with.Lab); err != nil {
 					return fmt.Errorf("--keep: %w", err)
 				}
 				c.Results.Native = with.Native
 				defer c.Results.Close()
 			}
 			if confirm {
-				c.Confirm = attempts.CompiledOnDemand(cmd.Context(), source)
+				c.Confirm = author.CompiledOnDemand(cmd.Context(), source)
 			}
 			if reproduce {
-				c.Reproduce = &attempts.Reproducer{InWasm: attempts.CompiledOnDemand(cmd.Context(), source)}
+				c.Reproduce = &author.Reproducer{InWasm: author.CompiledOnDemand(cmd.Context(), source)}
 			}
 			c.Player = with.Player
 			c.Native = with.Native

@@ -1,4 +1,4 @@
-package exercisecmd
+package cli
 
 import (
 	"fmt"
@@ -7,17 +7,16 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/exercises"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/authoring"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // fromRun is `exercise new --from`.
 type fromRun struct {
-	source       *labsource.Source
+	source       *course.LabSource
 	file, lesson string
 	seeds        int
 }
@@ -77,12 +76,12 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 	return nil
 }
 
-func (f *fromRun) draft(cmd *cobra.Command) (*authoring.Draft, *authoring.Verifier, error) {
+func (f *fromRun) draft(cmd *cobra.Command) (*author.Draft, *author.Verifier, error) {
 	rec, err := console.ReadRecording(f.file)
 	if err != nil {
 		return nil, nil, fmt.Errorf("--from: %w; save a run with \"Share this run\" or `quorumlab play --record`", err)
 	}
-	rec, err = authoring.Extended(*rec)
+	rec, err = author.Extended(*rec)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", f.file, err)
 	}
@@ -90,8 +89,8 @@ func (f *fromRun) draft(cmd *cobra.Command) (*authoring.Draft, *authoring.Verifi
 	if err != nil {
 		return nil, nil, err
 	}
-	v := &authoring.Verifier{
-		Seeds: []uint64{rec.Seed}, Checkpoints: labsource.Startups(),
+	v := &author.Verifier{
+		Seeds: []uint64{rec.Seed}, Checkpoints: course.Startups(),
 		Progress: func(text string) { fmt.Fprintln(cmd.ErrOrStderr(), text) },
 	}
 	for seed := uint64(1); len(v.Seeds) < f.seeds; seed++ {
@@ -100,9 +99,9 @@ func (f *fromRun) draft(cmd *cobra.Command) (*authoring.Draft, *authoring.Verifi
 		}
 	}
 	v.Progress("Replaying " + f.file)
-	var run authoring.Run
-	if _, err := labs.Replay(cmd.Context(), rec, host.Options{OnEvent: run.See}); err != nil {
-		return nil, nil, console.ExplainReplay(f.file, err)
+	var run author.Run
+	if _, err := labs.Replay(cmd.Context(), rec, engine.Options{OnEvent: run.See}); err != nil {
+		return nil, nil, engine.ExplainReplay(f.file, err)
 	}
 	draft, err := run.Draft(rec.World)
 	if err != nil {

@@ -1,4 +1,4 @@
-package exercisecmd
+package cli
 
 import (
 	"embed"
@@ -13,11 +13,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/server/site/course"
 )
 
 // exerciseID is what a folder of an exercise may be called: part of addresses.
@@ -53,7 +52,7 @@ func writeSkeleton(dir, title, topology string, incident bool) error {
 	return os.WriteFile(filepath.Join(dir, "exercise.yaml"), []byte(filled), 0o666)
 }
 
-func newExerciseCommand(source *labsource.Source) *cobra.Command {
+func newExerciseCommand(source *course.LabSource) *cobra.Command {
 	from := fromRun{source: source}
 	var title, topology string
 	var incident bool
@@ -136,7 +135,7 @@ func schemaCommand() *cobra.Command {
 			"yaml-language-server load the schema from the path in the first line of\n" +
 			"exercise.yaml. `quorumlab exercise new` sets that path to ../exercise.schema.json.",
 		Example: "  quorumlab exercise schema > exercises/exercise.schema.json",
-		Args:    cli.NoArgs,
+		Args:    NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, err := cmd.OutOrStdout().Write(exercises.Schema())
 			return err

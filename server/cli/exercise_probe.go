@@ -1,4 +1,4 @@
-package exercisecmd
+package cli
 
 import (
 	"context"
@@ -14,21 +14,18 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/readable"
-	"quorumlab/server/internal/attempts"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/probe"
+	"quorumlab/server/author"
+	"quorumlab/server/site/course"
 )
 
 // maxAttempts bounds the memory, because all attempts are generated before the first one runs.
 const maxAttempts = 1_000_000
 
 type probing struct {
-	prober   probe.Prober
+	prober   author.Prober
 	attempts int
 	damage   bool // the whole catalog, instead of a sample of attempts
 	seeds    int
@@ -37,9 +34,9 @@ type probing struct {
 	progress io.Writer
 }
 
-func probeCommand(source *labsource.Source) *cobra.Command {
+func probeCommand(source *course.LabSource) *cobra.Command {
 	p := &probing{}
-	with := attempts.Executors{Source: source}
+	with := author.Executors{Source: source}
 	cmd := &cobra.Command{
 		Use:   "probe [flags] [EXERCISE|DIR...]",
 		Short: "Test exercises for grading errors with generated solutions",
@@ -62,7 +59,7 @@ The same seeds always generate the same attempts.`,
   quorumlab exercise probe --damage --seeds 1 exercises/my-exercise
   quorumlab exercise probe --attempts 5000 --seeds 20 --player 'node dist/player.js'`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.CheckSeeds(p.first, p.seeds, with.Jobs); err != nil {
+			if err := CheckSeeds(p.first, p.seeds, with.Jobs); err != nil {
 				return err
 			}
 			if p.attempts < 1 || p.attempts > maxAttempts {
@@ -84,7 +81,7 @@ The same seeds always generate the same attempts.`,
 				return err
 			}
 			defer with.Stop()
-			p.prober.Executor, p.prober.Checkpoints = with.Executor, labsource.Startups()
+			p.prober.Executor, p.prober.Checkpoints = with.Executor, course.Startups()
 			return p.run(cmd.Context(), list, with.Jobs)
 		},
 	}
@@ -146,10 +143,10 @@ func exercisesIn(arg string) ([]*exercises.Exercise, error) {
 
 // checkCoverage refuses a probe that would also succeed if an exercise passed no attempt at all. A sample of the
 // built-in exercises need not include each of them.
-func checkCoverage(list []*probe.Attempt, all []*exercises.Exercise, isSample bool) error {
+func checkCoverage(list []*author.ProbeAttempt, all []*exercises.Exercise, isSample bool) error {
 	covered := map[string]bool{}
 	for _, a := range list {
-		if a.Expect == probe.Passes {
+		if a.Expect == author.Passes {
 			covered[a.Exercise.ID] = true
 		}
 	}
@@ -166,29 +163,29 @@ func checkCoverage(list []*probe.Attempt, all []*exercises.Exercise, isSample bo
 
 // share gives each exercise and seed its part of the attempts. Those that differ only
 // in what is typed follow each other, since a player begins their world once.
-func (p *probing) share(all []*exercises.Exercise) (list []*probe.Attempt) {
+func (p *probing) share(all []*exercises.Exercise) (list []*author.ProbeAttempt) {
 	places := len(all) * p.seeds
 	for i := range places {
 		n := p.attempts*(i+1)/places - p.attempts*i/places
 		e, seed := all[i%len(all)], p.first+uint64(i/len(all))
 		if p.damage {
-			list = append(list, probe.Sabotage(e, seed)...)
+			list = append(list, author.Sabotage(e, seed)...)
 		} else if n > 0 {
-			list = append(list, probe.Attempts(e, seed, n)...)
+			list = append(list, author.ProbeAttempts(e, seed, n)...)
 		}
 	}
 	return list
 }
 
-func (p *probing) run(ctx context.Context, list []*probe.Attempt, jobs int) error {
+func (p *probing) run(ctx context.Context, list []*author.ProbeAttempt, jobs int) error {
 	err := p.checkSolutions(ctx, list, jobs)
 	if ctx.Err() != nil {
 		return errors.New("the probe was interrupted before its first mutation")
 	} else if err != nil {
 		return err
 	}
-	next := make(chan *probe.Attempt)
-	found := make(chan *probe.Surprise)
+	next := make(chan *author.ProbeAttempt)
+	found := make(chan *author.Surprise)
 	var workers sync.WaitGroup
 	for range jobs {
 		workers.Go(func() {
@@ -228,9 +225,9 @@ func (p *probing) run(ctx context.Context, list []*probe.Attempt, jobs int) erro
 }
 
 // noteHarmless names the first few attempts that passed rightly, because they have tested nothing.
-func (p *probing) noteHarmless(list []*probe.Attempt) {
+func (p *probing) noteHarmless(list []*author.ProbeAttempt) {
 	const named = 5
-	harmless := slices.DeleteFunc(slices.Clone(list), func(a *probe.Attempt) bool { return !a.Harmless })
+	harmless := slices.DeleteFunc(slices.Clone(list), func(a *author.ProbeAttempt) bool { return !a.Harmless })
 	if len(harmless) == 0 {
 		return
 	}
@@ -243,17 +240,17 @@ func (p *probing) noteHarmless(list []*probe.Attempt) {
 
 // checkSolutions runs an author's setups and solutions with the seeds of the attempts, because the mutations of one
 // that fails prove nothing. It returns the first failure in the order of the attempts.
-func (p *probing) checkSolutions(ctx context.Context, list []*probe.Attempt, jobs int) error {
-	starts := slices.CompactFunc(slices.Clone(list), func(a, b *probe.Attempt) bool {
+func (p *probing) checkSolutions(ctx context.Context, list []*author.ProbeAttempt, jobs int) error {
+	starts := slices.CompactFunc(slices.Clone(list), func(a, b *author.ProbeAttempt) bool {
 		return a.Exercise == b.Exercise && a.Seed == b.Seed
 	})
-	starts = slices.DeleteFunc(starts, func(a *probe.Attempt) bool { return course.IsBuiltIn(a.Exercise) })
+	starts = slices.DeleteFunc(starts, func(a *author.ProbeAttempt) bool { return course.IsBuiltIn(a.Exercise) })
 	for some := range slices.Chunk(starts, jobs) {
-		trials := make([]attempts.Trial, len(some))
+		trials := make([]author.Trial, len(some))
 		var workers sync.WaitGroup
 		for i, a := range some {
 			trials[i].Seed = a.Seed
-			solution := attempts.Solution(a.Exercise)
+			solution := author.Solution(a.Exercise)
 			workers.Go(func() { trials[i].Play(ctx, p.prober.Executor, &solution) })
 		}
 		slow := time.AfterFunc(console.ProgressEvery, func() {
@@ -279,14 +276,14 @@ func (p *probing) checkSolutions(ctx context.Context, list []*probe.Attempt, job
 }
 
 // expectations are worded to follow both singular and plural subjects.
-var expectations = map[probe.Expect]string{
-	probe.Passes: "must pass", probe.Fails: "must not pass", probe.Anything: "may pass or fail",
+var expectations = map[author.ProbeExpect]string{
+	author.Passes: "must pass", author.Fails: "must not pass", author.Anything: "may pass or fail",
 }
 
 // expected counts attempts by what has to come of them.
-func expected(list []*probe.Attempt) string {
+func expected(list []*author.ProbeAttempt) string {
 	var words []string
-	for _, expect := range []probe.Expect{probe.Passes, probe.Fails, probe.Anything} {
+	for _, expect := range []author.ProbeExpect{author.Passes, author.Fails, author.Anything} {
 		n := 0
 		for _, a := range list {
 			if a.Expect == expect {
@@ -299,7 +296,7 @@ func expected(list []*probe.Attempt) string {
 }
 
 // follow prints what is found, each surprise once, and how far the search is.
-func (p *probing) follow(found <-chan *probe.Surprise, total int) int {
+func (p *probing) follow(found <-chan *author.Surprise, total int) int {
 	start, told, n := time.Now(), time.Now(), 0
 	var known []string
 	for s := range found {
@@ -317,7 +314,7 @@ func (p *probing) follow(found <-chan *probe.Surprise, total int) int {
 	return len(known)
 }
 
-func (p *probing) print(s *probe.Surprise) {
+func (p *probing) print(s *author.Surprise) {
 	a := s.Attempt
 	fmt.Fprintf(p.out, "%s, seed %d: %s, but %s (%s, with %s)\n",
 		a.Exercise.ID, a.Seed, expectations[a.Expect], s.Problem, a.Base, strings.Join(a.Changes, " and "))

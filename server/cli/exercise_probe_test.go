@@ -1,4 +1,4 @@
-package exercisecmd
+package cli
 
 import (
 	"context"
@@ -9,24 +9,23 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"quorumlab/exercises"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
-	"quorumlab/server/probe"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // requiredText is an executor that passes the scripts that contain it. With "hang" or "fi", no script ends.
 type requiredText string
 
-func (r requiredText) Play(_ context.Context, a *play.Attempt) (*play.Outcome, error) {
+func (r requiredText) Play(_ context.Context, a *engine.Attempt) (*engine.Outcome, error) {
 	if r == "hang" {
-		return nil, &play.Stuck{Line: "lab heal"}
+		return nil, &engine.Stuck{Line: "lab heal"}
 	}
-	verdict := &judge.Verdict{}
+	verdict := &engine.Verdict{}
 	verdict.Passed = strings.Contains(a.Script, string(r))
-	return &play.Outcome{Verdict: verdict, Incomplete: r == "fi"}, nil
+	return &engine.Outcome{Verdict: verdict, Incomplete: r == "fi"}, nil
 }
 
 func TestProbeNamesTheFaultOfASolution(t *testing.T) {
@@ -34,7 +33,7 @@ func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 	e.Variants = []*exercises.Exercise{e}
 	for required, want := range map[requiredText]string{
 		"lab wipe": "the solution of x fails with seed 1: all steps pass, but the exercise fails",
-		"hang":     (&play.Stuck{Line: "lab heal"}).Error(),
+		"hang":     (&engine.Stuck{Line: "lab heal"}).Error(),
 		"fi":       "ends in the middle of a command; look for an unclosed quote, block or here-document",
 	} {
 		var notes strings.Builder
@@ -48,7 +47,7 @@ func TestProbeNamesTheFaultOfASolution(t *testing.T) {
 
 func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "my-exercise")
-	create := newExerciseCommand(&labsource.Source{})
+	create := newExerciseCommand(&course.LabSource{})
 	create.SetArgs([]string{dir})
 	create.SetOut(&strings.Builder{})
 	if err := create.Execute(); err != nil {
@@ -73,7 +72,7 @@ func TestProbeFindsADirectoryThatIsNamedLikeAnExercise(t *testing.T) {
 // endless is an executor whose runs end only with their context.
 type endless struct{}
 
-func (endless) Play(ctx context.Context, _ *play.Attempt) (*play.Outcome, error) {
+func (endless) Play(ctx context.Context, _ *engine.Attempt) (*engine.Outcome, error) {
 	<-ctx.Done()
 	return nil, ctx.Err()
 }
@@ -87,7 +86,7 @@ func TestProbeNamesASlowSolution(t *testing.T) {
 		var notes strings.Builder
 		p := probing{first: 1, progress: &notes}
 		p.prober.Executor = endless{}
-		_ = p.checkSolutions(ctx, []*probe.Attempt{{Exercise: e, Seed: 1}}, 1) // the context ends it
+		_ = p.checkSolutions(ctx, []*author.ProbeAttempt{{Exercise: e, Seed: 1}}, 1) // the context ends it
 		synctest.Wait()
 		if notes.String() != "the solution of x is still running\n" {
 			t.Errorf("got %q", &notes)

@@ -1,4 +1,4 @@
-package exercisecmd
+package cli
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/course"
+	"quorumlab/server/site/course"
 )
 
 func starterCommand() *cobra.Command {

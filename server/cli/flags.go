@@ -9,13 +9,12 @@ import (
 	"github.com/spf13/pflag"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/internal/sitespec"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop/grading"
+	"quorumlab/internal/layout/sitespec"
+	"quorumlab/server/workshop/grading"
 )
 
 // GradingFlags adds the flags that serve and grader share.
-func GradingFlags(o *verifier.Options, cmd *cobra.Command) {
+func GradingFlags(o *grading.VerifierOptions, cmd *cobra.Command) {
 	cmd.Flags().IntVar(&o.Replays, "replays", runtime.NumCPU(), "number of recordings to grade in parallel")
 	cmd.Flags().IntVar(&o.MemoryMB, "memory", 0,
 		"total memory limit for grading, in `MB` (default: machine or container memory minus 512, and minus Node.js)")
@@ -25,7 +24,7 @@ func GradingFlags(o *verifier.Options, cmd *cobra.Command) {
 		"time limit for one attempt to grade a submission; use the same `DURATION` on all servers and graders")
 	cmd.Flags().StringVar(&o.Checkpoints, "checkpoints", "",
 		"`DIR` for the checkpoints that speed up grading in workshops (default: in --data, or in the user's cache)")
-	cmd.Flags().Uint32Var(&o.CheckpointMB, "checkpoint-size", verifier.DefaultCheckpointMB,
+	cmd.Flags().Uint32Var(&o.CheckpointMB, "checkpoint-size", grading.DefaultCheckpointMB,
 		"disk space for checkpoints, in `MB`; 0 disables them")
 }
 

@@ -1,5 +1,4 @@
-// Package gradecmd is `quorumlab grade`.
-package gradecmd
+package cli
 
 import (
 	"context"
@@ -8,15 +7,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/gradereport"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/judge"
-	"quorumlab/server/verdict"
+	"quorumlab/internal/console"
+	"quorumlab/server/site/course"
+	"quorumlab/server/verify"
+	"quorumlab/server/verify/verdict"
 )
 
-func Command(source *labsource.Source) *cobra.Command {
+func GradeCommand(source *course.LabSource) *cobra.Command {
 	var asJSON, asCSV bool
 	var folders []string
 	cmd := &cobra.Command{
@@ -40,7 +37,7 @@ earlier release is graded with the lab and exercises of that release.`,
 			if err != nil {
 				return err
 			}
-			g := gradereport.Printer{Out: cmd.OutOrStdout()}
+			g := verify.Printer{Out: cmd.OutOrStdout()}
 			print := g.Print
 			switch {
 			case asJSON:
@@ -48,7 +45,7 @@ earlier release is graded with the lab and exercises of that release.`,
 			case asCSV:
 				print = g.PrintCSV
 			}
-			return gradeFiles(cmd.Context(), judge.New(labs, known.By(labs), judge.Limits{}), args, print)
+			return gradeFiles(cmd.Context(), verify.New(labs, known.By(labs), verify.Limits{}), args, print)
 		},
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print one JSON object per recording")
@@ -58,7 +55,7 @@ earlier release is graded with the lab and exercises of that release.`,
 	return cmd
 }
 
-func gradeFiles(ctx context.Context, j *judge.Judge, files []string, print func(*gradereport.Result) error) error {
+func gradeFiles(ctx context.Context, j *verify.Judge, files []string, print func(*verify.Graded) error) error {
 	failed := 0
 	for _, file := range files {
 		result := gradeFile(ctx, j, file)
@@ -75,8 +72,8 @@ func gradeFiles(ctx context.Context, j *judge.Judge, files []string, print func(
 	return nil
 }
 
-func gradeFile(ctx context.Context, j *judge.Judge, file string) *gradereport.Result {
-	result := &gradereport.Result{File: file}
+func gradeFile(ctx context.Context, j *verify.Judge, file string) *verify.Graded {
+	result := &verify.Graded{File: file}
 	rec, err := console.ReadRecording(file)
 	if err == nil {
 		result.Verdict, err = j.Judge(ctx, rec)

@@ -1,5 +1,4 @@
-// Package gradercmd is `quorumlab grader`.
-package gradercmd
+package cli
 
 import (
 	"context"
@@ -11,15 +10,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store"
 )
 
-func Command(source *labsource.Source) *cobra.Command {
+func GraderCommand(source *course.LabSource) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "grader",
 		Short: "Grade the workshop submissions in a PostgreSQL database",
@@ -37,13 +34,13 @@ grader takes them over within about a minute after --grading-timeout has passed.
 
   # Read the URL from QUORUMLAB_DATABASE, and grade faster with Node.js
   quorumlab grader --engine node`,
-		Args: cli.NoArgs,
+		Args: NoArgs,
 	}
-	var options verifier.Options
-	cli.GradingFlags(&options, cmd)
-	var monitoring cli.MetricsEndpoint
+	var options grading.VerifierOptions
+	GradingFlags(&options, cmd)
+	var monitoring MetricsEndpoint
 	monitoring.Register(cmd)
-	database := cli.DatabaseFlag(cmd.Flags())
+	database := DatabaseFlag(cmd.Flags())
 	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
 		if err := options.Validate(); err != nil {
 			return err
@@ -71,13 +68,13 @@ grader takes them over within about a minute after --grading-timeout has passed.
 	return cmd
 }
 
-func runGrader(ctx context.Context, source *labsource.Source, store *store.Store, options verifier.Options, log *slog.Logger) error {
+func runGrader(ctx context.Context, source *course.LabSource, store *store.Store, options grading.VerifierOptions, log *slog.Logger) error {
 	if err := postgres.Retry(ctx, func() error { return store.Prepare(ctx) }); err != nil {
 		return fmt.Errorf("--database: %w", err)
 	}
 	runtime.GOMAXPROCS(2 * runtime.GOMAXPROCS(0)) // replays must not delay the queue's own work
 	source.Warn = func(err error) { log.Warn("compiled lab", "error", err.Error()) }
-	compiled := verifier.Start(ctx, source, verifier.StoredLabs(ctx, store), &course.Known{}, options, log)
+	compiled := grading.StartVerifier(ctx, source, grading.StoredLabs(ctx, store), &course.Known{}, options, log)
 	if err := compiled.Wait(ctx); err != nil {
 		return err
 	}

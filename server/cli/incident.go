@@ -1,5 +1,4 @@
-// Package incidentcmd is `quorumlab incident`.
-package incidentcmd
+package cli
 
 import (
 	"fmt"
@@ -8,20 +7,19 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/exercises"
-	"quorumlab/internal/plainjson"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/course"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/readable"
+	"quorumlab/server/site/course"
 )
 
-func Command() *cobra.Command {
+func IncidentCommand() *cobra.Command {
 	var asJSON bool
 	var folders []string
 	list := &cobra.Command{
 		Use:     "list",
 		Short:   "List the causes of incidents",
 		Example: "  quorumlab incident list --json\n  quorumlab incident list --exercises course",
-		Args:    cli.NoArgs,
+		Args:    NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			loaded, err := course.LoadExercises(folders)
 			if err != nil {
@@ -40,7 +38,7 @@ func Command() *cobra.Command {
 		Use:     "incident",
 		Short:   "Show the on-call incidents",
 		Example: "  quorumlab incident list\n  quorumlab play --incident 42 --record run.json",
-		Args:    cli.NoArgs,
+		Args:    NoArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(list)
@@ -67,5 +65,5 @@ func printCauses(out io.Writer, causes []*exercises.Exercise, asJSON bool) error
 	for _, e := range causes {
 		entries = append(entries, entry{e.ID, e.Title, e.Level, e.Lesson, e.Cause})
 	}
-	return plainjson.Write(out, entries, plainjson.Indented)
+	return readable.WriteJSON(out, entries, readable.Indented)
 }

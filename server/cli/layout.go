@@ -1,5 +1,4 @@
-// Package layoutcmd is `quorumlab layout`.
-package layoutcmd
+package cli
 
 import (
 	"errors"
@@ -13,13 +12,12 @@ import (
 	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/console"
 	"quorumlab/internal/layout"
-	"quorumlab/internal/plainjson"
-	"quorumlab/internal/sitespec"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/trials"
+	"quorumlab/internal/layout/sitespec"
+	"quorumlab/internal/readable"
+	"quorumlab/server/operate"
+	"quorumlab/server/site/course"
 )
 
 // layoutOptions are the flags of `quorumlab layout` that do not describe the layout.
@@ -29,7 +27,7 @@ type layoutOptions struct {
 	row, record string
 }
 
-func Command(source *labsource.Source) *cobra.Command {
+func LayoutCommand(source *course.LabSource) *cobra.Command {
 	var o layoutOptions
 	cmd := &cobra.Command{
 		Use:   "layout [flags]",
@@ -64,7 +62,7 @@ or memory. The exit status is 0 if the test ran, whatever the results.`,
 // noArgsButUnits passes over the "ms" that a shell splits off `--rtt 80 ms`, so that the error names the flag that lacks it.
 func noArgsButUnits(cmd *cobra.Command, args []string) error {
 	isMillis := func(arg string) bool { return strings.EqualFold(arg, "ms") }
-	return cli.NoArgs(cmd, slices.DeleteFunc(slices.Clone(args), isMillis))
+	return NoArgs(cmd, slices.DeleteFunc(slices.Clone(args), isMillis))
 }
 
 // rowIndex finds a failure by its name, in which sites can be spelled as in --site. It returns -1 if there is none.
@@ -109,7 +107,7 @@ func (o layoutOptions) check(l layout.Layout) error {
 	return console.CheckWritable("--record", o.record)
 }
 
-func (o layoutOptions) run(cmd *cobra.Command, source *labsource.Source) error {
+func (o layoutOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 	l, err := flaggedLayout(cmd)
 	if err != nil {
 		return err
@@ -122,7 +120,7 @@ func (o layoutOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 	if err != nil {
 		return err
 	}
-	runner := &trials.Runner{Module: module, Jobs: o.jobs}
+	runner := &operate.TrialRunner{Module: module, Jobs: o.jobs}
 	if o.jobs == 0 {
 		runner.Jobs = runtime.GOMAXPROCS(0)
 	}
@@ -143,14 +141,14 @@ func (o layoutOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 		selected = &report.Rows[i]
 	}
 	if o.asJSON {
-		err = plainjson.Write(out, report, plainjson.Indented)
+		err = readable.WriteJSON(out, report, readable.Indented)
 	} else {
 		_, err = io.WriteString(out, Text(report, selected))
 	}
 	if err != nil || o.record == "" {
 		return err
 	}
-	rec, err := trials.Record(ctx, module, selected.Run)
+	rec, err := operate.RecordTrial(ctx, module, selected.Run)
 	if err == nil {
 		err = console.WriteRecording(o.record, rec)
 	}

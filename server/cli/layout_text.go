@@ -1,4 +1,4 @@
-package layoutcmd
+package cli
 
 import (
 	"cmp"
@@ -7,8 +7,8 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"quorumlab/internal/console"
 	"quorumlab/internal/layout"
-	"quorumlab/server/internal/console"
 )
 
 // Text formats a report for a terminal. It adds the cases of the selected row, which may be nil.

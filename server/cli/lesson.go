@@ -1,19 +1,17 @@
-// Package lessoncmd is `quorumlab lesson`.
-package lessoncmd
+package cli
 
 import (
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/server/site/course"
 )
 
-func Command(source *labsource.Source) *cobra.Command {
+func LessonCommand(source *course.LabSource) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "lesson",
 		Short:   "Create and test lessons",
 		Example: "  quorumlab lesson check content/leader-and-followers",
-		Args:    cli.NoArgs,
+		Args:    NoArgs,
 		RunE:    func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(newLessonCommand(), lessonCheckCommand(source))

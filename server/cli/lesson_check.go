@@ -1,4 +1,4 @@
-package lessoncmd
+package cli
 
 import (
 	"context"
@@ -11,20 +11,16 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/content"
-	"quorumlab/internal/hiddenerrors"
-	"quorumlab/internal/linktargets"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/play"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/content"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 type lessonChecking struct {
 	strict bool // advice fails the check
-	module *host.Module
+	module *engine.Module
 	seeds  int
 	jobs   int
 	links  bool
@@ -32,7 +28,7 @@ type lessonChecking struct {
 	errs   io.Writer
 }
 
-func lessonCheckCommand(source *labsource.Source) *cobra.Command {
+func lessonCheckCommand(source *course.LabSource) *cobra.Command {
 	c := &lessonChecking{}
 	cmd := &cobra.Command{
 		Use:   "check [flags] [DIR...]",
@@ -52,7 +48,7 @@ built-in lessons.`,
   quorumlab lesson check --seeds 20 content/quorum-table
   quorumlab lesson check --links`,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.CheckSeeds(1, c.seeds, c.jobs); err != nil {
+			if err := CheckSeeds(1, c.seeds, c.jobs); err != nil {
 				return err
 			}
 			if c.links && slices.ContainsFunc([]string{"seeds", "jobs", "strict"}, cmd.Flags().Changed) {
@@ -89,7 +85,7 @@ func (c *lessonChecking) listLinks(lessons []*content.Lesson) error {
 }
 
 func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Lesson) error {
-	pages, err := linktargets.For(lessons)
+	pages, err := author.LinkTargets(lessons)
 	if err != nil {
 		return err
 	}
@@ -101,7 +97,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 	failed := 0
 	for i, l := range lessons {
 		problems, advice := append(form[l.File], ran[i]...), content.Advice(l)
-		advice = append(advice, hiddenerrors.Find(l.File, l.Code)...)
+		advice = append(advice, author.FindHiddenErrors(l.File, l.Code)...)
 		if c.strict || !l.Own {
 			problems, advice = append(advice, problems...), nil
 		}
@@ -163,7 +159,7 @@ func (c *lessonChecking) runAll(ctx context.Context, lessons []*content.Lesson) 
 
 func (c *lessonChecking) runOne(ctx context.Context, l *content.Lesson) (all content.Problems) {
 	for seed := range uint64(c.seeds) {
-		problems, err := play.Lesson(ctx, c.module, l, seed+1)
+		problems, err := author.Lesson(ctx, c.module, l, seed+1)
 		all = append(all, problems...)
 		if err != nil {
 			return append(all, content.Problem{File: l.File, Line: 1, Text: fmt.Sprintf("seed %d: %v", seed+1, err)})

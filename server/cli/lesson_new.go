@@ -1,4 +1,4 @@
-package lessoncmd
+package cli
 
 import (
 	_ "embed"
@@ -12,9 +12,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/content"
-	"quorumlab/internal/coursefs"
-	"quorumlab/server/internal/course"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/server/site/course"
 )
 
 //go:embed skeleton.md

@@ -1,26 +1,23 @@
-// Package licensescmd is `quorumlab licenses`.
-package licensescmd
+package cli
 
 import (
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/licenses"
 	"quorumlab/server/site"
 )
 
-func Command() *cobra.Command {
+func LicensesCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:     "licenses",
 		Short:   "Print third-party license notices",
 		Example: "  quorumlab licenses | less",
-		Args:    cli.NoArgs,
+		Args:    NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			embedded, err := site.Embedded()
 			if err != nil {
 				return err
 			}
-			notices, err := embedded.Read(licenses.Address)
+			notices, err := embedded.Read(site.LicensesAddress)
 			if err != nil {
 				return err
 			}

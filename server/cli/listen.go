@@ -11,16 +11,16 @@ import (
 	"time"
 
 	"quorumlab/server"
-	"quorumlab/server/internal/publicurl"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshopserver"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/publicurl"
+	"quorumlab/server/workshop/workshopserver"
 )
 
 // What a connection may cost.
 const (
 	headerTimeout  = 5 * time.Second
 	readTimeout    = 30 * time.Second
-	writeTimeout   = verifier.AnswerWithin + time.Minute
+	writeTimeout   = grading.AnswerWithin + time.Minute
 	idleTimeout    = 2 * time.Minute
 	maxHeaderBytes = 64 << 10
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/store"
 )
 
 // MetricsEndpoint implements --metrics-addr. Without the flag, its methods do nothing.

@@ -1,5 +1,4 @@
-// Package playcmd is `quorumlab play`.
-package playcmd
+package cli
 
 import (
 	"cmp"
@@ -10,20 +9,18 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/scriptrun"
-	"quorumlab/server/internal/strict"
+	"quorumlab/server/operate"
+	"quorumlab/server/site/course"
 )
 
 // clusterFlags describe the cluster, which an exercise defines itself.
 var clusterFlags = []string{"members", "topology", "workers", "tls", "data", "on", "site", "rtt", "etcd-version"}
 
 // checkFlags refuses every flag that would have no effect.
-func checkFlags(p *scriptrun.Session, cmd *cobra.Command) error {
+func checkFlags(p *ScriptSession, cmd *cobra.Command) error {
 	given := cmd.Flags().Changed
 	switch {
 	case given("members") && (p.World.Members < 1 || p.World.Members > recording.MaxMembers):
@@ -38,19 +35,19 @@ func checkFlags(p *scriptrun.Session, cmd *cobra.Command) error {
 		return errors.New("--exercises only loads exercises; to play one, add --exercise ID")
 	}
 	return cmp.Or(
-		cli.Excludes(cmd, "incident", "because the number determines the whole incident",
+		Excludes(cmd, "incident", "because the number determines the whole incident",
 			slices.Concat([]string{"exercise", "learner", "seed"}, clusterFlags)...),
-		cli.Excludes(cmd, "exercise", "which defines its own cluster", clusterFlags...),
-		cli.Excludes(cmd, "learner", "which determines the seed", "seed"),
-		cli.Excludes(cmd, "topology", "which has its own data and certificates", "data", "tls"),
-		cli.Excludes(cmd, "record", "whose inputs must be those of a learner", "trace"),
-		cli.Requires(cmd, "exercise", "trace", "learner"),
-		cli.Requires(cmd, "topology", "workers"),
+		Excludes(cmd, "exercise", "which defines its own cluster", clusterFlags...),
+		Excludes(cmd, "learner", "which determines the seed", "seed"),
+		Excludes(cmd, "topology", "which has its own data and certificates", "data", "tls"),
+		Excludes(cmd, "record", "whose inputs must be those of a learner", "trace"),
+		Requires(cmd, "exercise", "trace", "learner"),
+		Requires(cmd, "topology", "workers"),
 	)
 }
 
 // selectIncident applies --incident, which determines the exercise, the seed and the cluster.
-func selectIncident(p *scriptrun.Session, cmd *cobra.Command) error {
+func selectIncident(p *ScriptSession, cmd *cobra.Command) error {
 	if !cmd.Flags().Changed("incident") {
 		return nil
 	}
@@ -62,8 +59,8 @@ func selectIncident(p *scriptrun.Session, cmd *cobra.Command) error {
 	return nil
 }
 
-func Command(source *labsource.Source) *cobra.Command {
-	p := &scriptrun.Session{}
+func PlayCommand(source *course.LabSource) *cobra.Command {
+	p := &ScriptSession{}
 	cmd := &cobra.Command{
 		Use:   "play [flags] [SCRIPT|-]",
 		Short: "Run a shell script on a new simulated cluster",
@@ -96,15 +93,15 @@ either, the exit status is 0 only if the attempt passes.`,
 			if err := cmp.Or(selectIncident(p, cmd), console.CheckWritable("--record", p.Record, append(args, p.Snapshot)...)); err != nil {
 				return err
 			}
-			p.ScriptName = cli.ScriptName(args)
-			script, err := cli.OpenScript(cmd, args)
+			p.ScriptName = ScriptName(args)
+			script, err := OpenScript(cmd, args)
 			if err != nil {
 				return err
 			}
 			defer script.Close()
-			p.Typed = cli.IsTyped(cmd, args)
+			p.Typed = IsTyped(cmd, args)
 			if p.Strict {
-				p.Test = strict.New(p.ScriptName)
+				p.Test = operate.NewStrictTest(p.ScriptName)
 			}
 			if err := p.ChooseEtcd(); err != nil {
 				return err
@@ -125,14 +122,14 @@ either, the exit status is 0 only if the attempt passes.`,
 	flags.StringVar(&p.World.Data, "data", "", "initial etcd data: kubernetes for sample /registry keys (default: no keys)")
 	flags.StringVar(&p.World.Topology, "topology", "", "machines to simulate: kubeadm, stacked, external or bare")
 	flags.IntVar(&p.World.Workers, "workers", 0, "number of worker nodes in the topology (default 1, or 2 for stacked)")
-	cli.EtcdVersionFlag(&p.EtcdVersion, flags)
-	cli.SiteFlags(&p.Sites, flags)
+	EtcdVersionFlag(&p.EtcdVersion, flags)
+	SiteFlags(&p.Sites, flags)
 	flags.BoolVar(&p.TLS, "tls", false, "enable TLS, with the certificates under certs/")
 	flags.StringVar(&p.World.Shell, "on", "workstation", "host that the shell runs on: workstation, or a member such as m1")
-	flags.BoolVar(&p.Strict, "strict", false, cli.StrictUsage)
+	flags.BoolVar(&p.Strict, "strict", false, StrictUsage)
 	flags.BoolVar(&p.AsJSON, "json", false, "print one JSON object per command")
 	flags.StringVar(&p.Record, "record", "", "write the recording to `FILE`")
-	cli.SnapshotFlags(&p.Snapshot, &p.Imported.Options, flags, "import the etcd snapshot in `FILE` as snapshot.db")
+	SnapshotFlags(&p.Snapshot, &p.Imported.BackupOptions, flags, "import the etcd snapshot in `FILE` as snapshot.db")
 	flags.StringVar(&p.Downloads, "downloads", "", "save the files of lab download in `DIR`")
 	flags.StringVar(&p.Exercise, "exercise", "", "run the script as an attempt at this exercise, and grade it")
 	flags.BoolVar(&p.Traced, "trace", false, "for authors: show the failed commands of the exercise's setup and checks")

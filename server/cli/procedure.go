@@ -1,5 +1,4 @@
-// Package procedurecmd is `quorumlab procedure`.
-package procedurecmd
+package cli
 
 import (
 	"io"
@@ -7,15 +6,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/recovery"
-	"quorumlab/server/internal/cli"
 )
 
-// Command returns `quorumlab procedure` with its subcommand.
-func Command() *cobra.Command {
+// ProcedureCommand returns `quorumlab procedure` with its subcommand.
+func ProcedureCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "procedure",
 		Short: "Get the script that repairs a real etcd cluster",
-		Args:  cli.NoArgs,
+		Args:  NoArgs,
 		RunE:  func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(&cobra.Command{
@@ -25,7 +23,7 @@ func Command() *cobra.Command {
 that the site offers, and that the rehearsals run in the lab.`,
 		Example: `  quorumlab procedure script > etcd-recover.sh
   bash etcd-recover.sh help`,
-		Args: cli.NoArgs,
+		Args: NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			_, err := io.WriteString(cmd.OutOrStdout(), recovery.Script())
 			return err

@@ -1,5 +1,4 @@
-// Package provecmd is `quorumlab prove`.
-package provecmd
+package cli
 
 import (
 	"context"
@@ -15,16 +14,15 @@ import (
 	"github.com/anishathalye/porcupine"
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/host"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/prove"
+	"quorumlab/internal/console"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
+	"quorumlab/server/verify/prove"
 )
 
 // proving is one run of `quorumlab prove`.
 type proving struct {
-	module   *host.Module
+	module   *engine.Module
 	options  prove.Options
 	first    uint64
 	seeds    int
@@ -39,7 +37,7 @@ type proving struct {
 	leases, changes             int
 }
 
-func Command(source *labsource.Source) *cobra.Command {
+func ProveCommand(source *course.LabSource) *cobra.Command {
 	p := &proving{}
 	cmd := &cobra.Command{
 		Use:   "prove",
@@ -57,10 +55,10 @@ queries until it steps down. prove accepts those answers even if they are stale.
 
   # Run only seed 17, and save its recording and history diagram if it fails
   quorumlab prove --first 17 --seeds 1 --keep failures`,
-		Args: cli.NoArgs,
+		Args: NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			p.out, p.progress = cmd.OutOrStdout(), cmd.ErrOrStderr()
-			if err := cli.CheckSeeds(p.first, p.seeds, p.jobs); err != nil {
+			if err := CheckSeeds(p.first, p.seeds, p.jobs); err != nil {
 				return err
 			}
 			if err := p.options.Check(); err != nil {

@@ -1,5 +1,4 @@
-// Package replaycmd is `quorumlab replay`.
-package replaycmd
+package cli
 
 import (
 	"bufio"
@@ -8,13 +7,13 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"quorumlab/internal/console"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
-func Command(source *labsource.Source) *cobra.Command {
+func ReplayCommand(source *course.LabSource) *cobra.Command {
 	var events bool
 	cmd := &cobra.Command{
 		Use:   "replay RECORDING...",
@@ -42,7 +41,7 @@ give one line each, and the first one that fails ends the command.`,
 			}
 			out := bufio.NewWriter(cmd.OutOrStdout())
 			defer out.Flush()
-			options := host.Options{}
+			options := engine.Options{}
 			if events {
 				options.OnEvent = func(line []byte) {
 					_, _ = out.Write(line)
@@ -55,7 +54,7 @@ give one line each, and the first one that fails ends the command.`,
 					err = errors.Join(json.NewEncoder(out).Encode(result), out.Flush())
 				}
 				if err != nil {
-					return console.ExplainReplay(args[i], err)
+					return engine.ExplainReplay(args[i], err)
 				}
 			}
 			return nil

@@ -1,5 +1,4 @@
-// Package runbookcmd is `quorumlab runbook`.
-package runbookcmd
+package cli
 
 import (
 	"errors"
@@ -10,15 +9,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/exercises"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/runbook"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/operate/runbook"
+	"quorumlab/server/site/course"
 )
 
-func Command(source *labsource.Source) *cobra.Command {
+func RunbookCommand(source *course.LabSource) *cobra.Command {
 	var first uint64
 	var seeds, jobs int
 	var folders []string
@@ -38,7 +35,7 @@ that reproduces the failure.`,
   quorumlab play --exercise runbook-replace --seed 41 mine.sh`,
 		Args: cobra.RangeArgs(1, 2),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := cli.CheckSeeds(first, seeds, jobs); err != nil {
+			if err := CheckSeeds(first, seeds, jobs); err != nil {
 				return err
 			}
 			exercise, err := course.FindExercise(args[0], folders)
@@ -83,7 +80,7 @@ func scriptOf(cmd *cobra.Command, _ *exercises.Exercise, args []string) (func(*e
 	if len(args) == 0 {
 		return func(e *exercises.Exercise) string { return e.Solution }, nil
 	}
-	in, err := cli.OpenScript(cmd, args)
+	in, err := OpenScript(cmd, args)
 	if err != nil {
 		return nil, err
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/savedtext"
+	"quorumlab/internal/saved"
 )
 
 // maxScriptBytes is twice what a recording can hold.
@@ -27,7 +27,7 @@ func OpenScript(cmd *cobra.Command, args []string) (io.ReadCloser, error) {
 	case IsTyped(cmd, args): // the decoder would hold back a first line that is shorter than a byte order mark
 		return io.NopCloser(os.Stdin), nil
 	case isStdin(args):
-		return io.NopCloser(savedtext.NewReader(&limitedScript{Reader: cmd.InOrStdin()})), nil
+		return io.NopCloser(saved.NewTextReader(&limitedScript{Reader: cmd.InOrStdin()})), nil
 	}
 	file, err := os.Open(args[0])
 	if err != nil {
@@ -37,7 +37,7 @@ func OpenScript(cmd *cobra.Command, args []string) (io.ReadCloser, error) {
 	if info, err := file.Stat(); err == nil && info.IsDir() {
 		return nil, fmt.Errorf("%s is a directory; expected a script", args[0])
 	}
-	text, err := io.ReadAll(savedtext.NewReader(&limitedScript{Reader: file}))
+	text, err := io.ReadAll(saved.NewTextReader(&limitedScript{Reader: file}))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", args[0], err)
 	}

@@ -1,5 +1,4 @@
-// Package scriptrun types a script into a new simulated cluster, and prints the transcript and the grade.
-package scriptrun
+package cli
 
 import (
 	"bufio"
@@ -12,26 +11,26 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/plainjson"
-	"quorumlab/internal/sitespec"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/layout/sitespec"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/authoring"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/gradereport"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/strict"
-	"quorumlab/server/play"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
+	"quorumlab/server/operate"
+	"quorumlab/server/site/course"
+	"quorumlab/server/verify"
 )
+
+// The code in scriptrun*.go types a script into a new simulated cluster, and prints the transcript and the grade.
 
 // ErrNotPassed is the verdict on an attempt that ran to its end. Its result has been printed.
 var ErrNotPassed error = &console.Failure{Text: "the attempt did not pass"}
 
-// Session is one run of `quorumlab play`.
-type Session struct {
+// ScriptSession is one run of `quorumlab play`.
+type ScriptSession struct {
 	World     recording.World
 	Sites     sitespec.Flags
 	Seed      uint64
@@ -44,9 +43,9 @@ type Session struct {
 	TLS       bool
 	AsJSON    bool
 	Strict    bool
-	Test      *strict.Test // nil without --strict
+	Test      *operate.StrictTest // nil without --strict
 	Traced    bool
-	trace     authoring.Trace
+	trace     author.Trace
 	Record    string
 	Snapshot  string
 	Imported  importedSnapshot
@@ -64,15 +63,15 @@ type Session struct {
 	exitStatus  *int  // set once the script has left the outermost shell
 }
 
-// ChooseEtcd applies --etcd-version. Call it before [Session.ReadSnapshot].
-func (p *Session) ChooseEtcd() error {
+// ChooseEtcd applies --etcd-version. Call it before [ScriptSession.ReadSnapshot].
+func (p *ScriptSession) ChooseEtcd() error {
 	if err := p.World.SetEtcd(p.EtcdVersion); err != nil {
 		return fmt.Errorf("--etcd-version: %w", err)
 	}
 	return nil
 }
 
-func (p *Session) options(membersAsked bool) (play.Options, error) {
+func (p *ScriptSession) options(membersAsked bool) (engine.PlayOptions, error) {
 	if p.TLS {
 		p.World.TLS = &recording.TLS{}
 	}
@@ -85,13 +84,13 @@ func (p *Session) options(membersAsked bool) (play.Options, error) {
 		}
 	}
 	if err := p.Sites.Apply(&p.World, membersAsked); err != nil {
-		return play.Options{}, err
+		return engine.PlayOptions{}, err
 	}
-	options := play.Options{World: p.World, Seed: p.Seed, Patience: p.Patience}
-	options.Host.Checkpoints = labsource.Startups()
+	options := engine.PlayOptions{World: p.World, Seed: p.Seed, Patience: p.Patience}
+	options.Host.Checkpoints = course.Startups()
 	p.fill = func(line string) string { return line }
 	if p.AsJSON {
-		options.OnCommand = func(c play.Command) { _ = plainjson.Write(p.Out, c) }
+		options.OnCommand = func(c engine.Command) { _ = readable.WriteJSON(p.Out, c) }
 	} else {
 		options.OnStart = p.showCommand
 		options.OnOutput = func(_, text string) { fmt.Fprint(p.Out, text) }
@@ -127,7 +126,7 @@ func (p *Session) options(membersAsked bool) (play.Options, error) {
 }
 
 // showTask prints the task and its rules on stderr, so that stdout remains a transcript.
-func (p *Session) showTask(e *exercises.Exercise) {
+func (p *ScriptSession) showTask(e *exercises.Exercise) {
 	fmt.Fprintf(p.Errs, "%s\n\n%s\n\n", e.Title, strings.TrimSpace(e.Task))
 	if rules := e.Spec.Rules(); len(rules) > 0 {
 		fmt.Fprintf(p.Errs, "Rules for the final state:\n- %s\n\n", strings.Join(rules, "\n- "))
@@ -138,13 +137,13 @@ func (p *Session) showTask(e *exercises.Exercise) {
 }
 
 // showCommand prints a command as a terminal would show it typed.
-func (p *Session) showCommand(text string) {
+func (p *ScriptSession) showCommand(text string) {
 	if !p.Typed {
 		fmt.Fprintln(p.Out, "$ "+strings.ReplaceAll(text, "\n", "\n> "))
 	}
 }
 
-func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader, membersAsked bool) error {
+func (p *ScriptSession) Run(ctx context.Context, module *engine.Module, script io.Reader, membersAsked bool) error {
 	options, err := p.options(membersAsked)
 	if err != nil {
 		return err
@@ -169,7 +168,7 @@ func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader
 		err = p.lines(player, script)
 		if player.Exercise() != nil {
 			fmt.Fprintln(p.Errs)
-			_ = (&gradereport.Printer{Out: p.Errs}).Print(&gradereport.Result{File: "Result", Verdict: player.Verdict()}) // fails only without a result
+			_ = (&verify.Printer{Out: p.Errs}).Print(&verify.Graded{File: "Result", Verdict: player.Verdict()}) // fails only without a result
 			if p.Traced {
 				p.tell("note:", p.trace.Checks(player.Verdict()))
 			}
@@ -183,7 +182,7 @@ func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader
 	if err = errors.Join(p.finish(player, err), p.undelivered); err != nil {
 		return err
 	}
-	if player.Exercise() != nil && !(&gradereport.Result{Verdict: player.Verdict()}).Passed() {
+	if player.Exercise() != nil && !(&verify.Graded{Verdict: player.Verdict()}).Passed() {
 		return ErrNotPassed
 	}
 	if player.Exercise() == nil && p.exitStatus != nil && *p.exitStatus != 0 {
@@ -193,9 +192,9 @@ func (p *Session) Run(ctx context.Context, module *host.Module, script io.Reader
 }
 
 // typeScript types the lines, whether their commands fail or not.
-func (p *Session) typeScript(player *play.Player, script io.Reader) error {
+func (p *ScriptSession) typeScript(player *engine.Player, script io.Reader) error {
 	lines := bufio.NewScanner(script)
-	lines.Buffer(nil, strict.MaxLineBytes)
+	lines.Buffer(nil, operate.MaxLineBytes)
 	p.prompt(player)
 	number := 1
 	for ; lines.Scan(); number++ {
@@ -208,7 +207,7 @@ func (p *Session) typeScript(player *play.Player, script io.Reader) error {
 		p.prompt(player)
 	}
 	if err := lines.Err(); errors.Is(err, bufio.ErrTooLong) {
-		return fmt.Errorf("%s: line %d: the line is longer than %d KiB", p.ScriptName, number, strict.MaxLineBytes>>10)
+		return fmt.Errorf("%s: line %d: the line is longer than %d KiB", p.ScriptName, number, operate.MaxLineBytes>>10)
 	} else if err != nil {
 		return fmt.Errorf("%s: %w", p.ScriptName, err)
 	}
@@ -218,7 +217,7 @@ func (p *Session) typeScript(player *play.Player, script io.Reader) error {
 	return nil
 }
 
-func (p *Session) lines(player *play.Player, script io.Reader) error {
+func (p *ScriptSession) lines(player *engine.Player, script io.Reader) error {
 	enter := p.typeScript
 	if p.Strict {
 		enter = p.testScript
@@ -230,7 +229,7 @@ func (p *Session) lines(player *play.Player, script io.Reader) error {
 	if e == nil {
 		return nil
 	}
-	if err := player.Finish(play.Grace(e.Spec)); err != nil || e.Spec.Incident == nil {
+	if err := player.Finish(engine.Grace(e.Spec)); err != nil || e.Spec.Incident == nil {
 		return err
 	}
 	// The repair step holds throughout its verification, whose reboots can outlast the grace period.
@@ -238,7 +237,7 @@ func (p *Session) lines(player *play.Player, script io.Reader) error {
 	return player.Wait(p.Patience, func() bool { return !slices.ContainsFunc(player.Verdict().Steps, holding) })
 }
 
-func (p *Session) prompt(player *play.Player) {
+func (p *ScriptSession) prompt(player *engine.Player) {
 	if p.Typed {
 		fmt.Fprint(p.Out, player.Prompt())
 	}
@@ -246,8 +245,8 @@ func (p *Session) prompt(player *play.Player) {
 
 // finish keeps the recording, whatever happened, and tells of a crash where
 // the run that leads to it lies.
-func (p *Session) finish(player *play.Player, err error) error {
-	var crash *host.Crash
+func (p *ScriptSession) finish(player *engine.Player, err error) error {
+	var crash *engine.Crash
 	crashed := errors.As(err, &crash)
 	if crashed && p.Record == "" && p.Snapshot != "" {
 		return fmt.Errorf("the simulation crashed; no recording was saved, because it would contain the snapshot\n%s", crash.Text)

@@ -1,4 +1,4 @@
-package scriptrun
+package cli
 
 import (
 	"context"
@@ -7,15 +7,13 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/server/host"
-	"quorumlab/server/internal/authoring"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/play"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // start is play.Start, but fails if the exercise's setup did, because the cluster then does not match the task.
-func (p *Session) start(ctx context.Context, module *host.Module, options play.Options) (*play.Player, error) {
+func (p *ScriptSession) start(ctx context.Context, module *engine.Module, options engine.PlayOptions) (*engine.Player, error) {
 	var failures []string
 	inSetup := options.Exercise != nil
 	options.OnError = func(text string) {
@@ -30,9 +28,9 @@ func (p *Session) start(ctx context.Context, module *host.Module, options play.O
 		options.OnScript = p.trace.See
 	} else if inSetup && len(p.Folders) > 0 {
 		// This needs a second simulation, because the grader refuses the recording of a traced run.
-		tracing.Go(func() { TraceSetup(ctx, module, &p.trace, options.Seed) })
+		tracing.Go(func() { traceSetup(ctx, module, &p.trace, options.Seed) })
 	}
-	player, err := play.Start(ctx, module, options)
+	player, err := engine.StartPlayer(ctx, module, options)
 	tracing.Wait()
 	inSetup = false
 
@@ -46,19 +44,19 @@ func (p *Session) start(ctx context.Context, module *host.Module, options play.O
 	return player, errors.New("the script did not run, because the exercise's setup failed")
 }
 
-// TraceSetup runs only the setup of the trace's exercise. Errors of the simulation are left to the run that plays it.
-func TraceSetup(ctx context.Context, module *host.Module, trace *authoring.Trace, seed uint64) {
+// traceSetup runs only the setup of the trace's exercise. Errors of the simulation are left to the run that plays it.
+func traceSetup(ctx context.Context, module *engine.Module, trace *author.Trace, seed uint64) {
 	judged := course.Judgeable(trace.Exercise)
-	player, _ := play.Start(ctx, module, play.Options{
+	player, _ := engine.StartPlayer(ctx, module, engine.PlayOptions{
 		World: trace.Exercise.World, Seed: seed, Exercise: &judged, OnScript: trace.See,
-		Host: host.Options{Checkpoints: labsource.Startups()},
+		Host: engine.Options{Checkpoints: course.Startups()},
 	})
 	if player != nil {
 		player.Close()
 	}
 }
 
-func (p *Session) tell(level string, failures []string) {
+func (p *ScriptSession) tell(level string, failures []string) {
 	for _, text := range failures {
 		fmt.Fprintln(p.Errs, level, strings.TrimSpace(text))
 	}

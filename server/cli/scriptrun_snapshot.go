@@ -1,4 +1,4 @@
-package scriptrun
+package cli
 
 import (
 	"context"
@@ -10,27 +10,25 @@ import (
 	"path/filepath"
 	"strings"
 
-	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/backup"
 	"quorumlab/lab/event"
-	"quorumlab/server/internal/backupfile"
-	"quorumlab/server/internal/strict"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
+	"quorumlab/server/operate"
 )
 
 // importedSnapshot is the state of `play --snapshot`.
 type importedSnapshot struct {
-	backupfile.Options
+	operate.BackupOptions
 	file    []byte
 	refusal error // why the script must not run
 }
 
 // transfers applies --snapshot and --downloads.
-func (p *Session) transfers(options *play.Options) error {
+func (p *ScriptSession) transfers(options *engine.PlayOptions) error {
 	var file []byte
-	kinds := judge.Types(event.Download, event.Import)
+	kinds := engine.EventTypes(event.Download, event.Import)
 	options.Host.OnEvent = func(line []byte) {
-		if !judge.Is(line, kinds) {
+		if !engine.IsEvent(line, kinds) {
 			return
 		}
 		e, _ := event.Decode(line) // the lab wrote it
@@ -54,7 +52,7 @@ func (p *Session) transfers(options *play.Options) error {
 
 // ReadSnapshot applies --snapshot before the lab is compiled. A file without a checksum needs no flag, because the script
 // restores it, and its etcdutl refuses the file as a real one does.
-func (p *Session) ReadSnapshot(ctx context.Context) error {
+func (p *ScriptSession) ReadSnapshot(ctx context.Context) error {
 	switch {
 	case p.Snapshot == "" && len(p.Imported.Allowed) > 0:
 		return errors.New("--allow requires --snapshot")
@@ -63,18 +61,18 @@ func (p *Session) ReadSnapshot(ctx context.Context) error {
 	case p.Exercise != "" || p.World.Topology != "":
 		return errors.New("--snapshot cannot be used with --exercise, --incident or --topology")
 	}
-	if err := strict.CheckAllowed(p.Imported.Allowed, dbcheck.DamageKinds); err != nil {
+	if err := operate.CheckAllowed(p.Imported.Allowed, backup.DamageKinds); err != nil {
 		return err
 	}
 	file, report, err := p.Imported.Load(ctx, p.Snapshot)
 	if err != nil {
 		return err
 	}
-	if p.Record != "" && len(file) > backupfile.RecordableBytes {
-		return fmt.Errorf("--record takes a snapshot of at most %d bytes; %s", backupfile.RecordableBytes, keysOnlyHint)
+	if p.Record != "" && len(file) > operate.RecordableBytes {
+		return fmt.Errorf("--record takes a snapshot of at most %d bytes; %s", operate.RecordableBytes, keysOnlyHint)
 	}
 	p.Imported.file = file
-	if err := backupfile.FitVersion(&p.World, p.EtcdVersion != "", report); err != nil {
+	if err := operate.FitVersion(&p.World, p.EtcdVersion != "", report); err != nil {
 		fmt.Fprintf(p.Errs, "quorumlab: note: %s: %v\n", p.Snapshot, err) // the script may rehearse just that
 	}
 	return nil
@@ -82,8 +80,8 @@ func (p *Session) ReadSnapshot(ctx context.Context) error {
 
 const keysOnlyHint = "for a copy without values, run `lab download --keys-only snapshot.db` with --downloads DIR"
 
-func (p *Session) showImport(e event.Event) {
-	p.Imported.refusal = backupfile.CheckFit(p.Snapshot, &e, p.World.Size())
+func (p *ScriptSession) showImport(e event.Event) {
+	p.Imported.refusal = operate.CheckFit(p.Snapshot, &e, p.World.Size())
 	if e.State == "unreadable" {
 		p.Imported.refusal = fmt.Errorf("%s: the lab cannot read the file; examine it with `quorumlab snapshot check`", p.Snapshot)
 	}
@@ -93,7 +91,7 @@ func (p *Session) showImport(e event.Event) {
 	}
 }
 
-func (p *Session) download(name string, file []byte) error {
+func (p *ScriptSession) download(name string, file []byte) error {
 	if p.Downloads == "" {
 		return errors.New("pass --downloads DIR")
 	}

@@ -1,4 +1,4 @@
-package scriptrun
+package cli
 
 import (
 	"fmt"
@@ -11,7 +11,7 @@ import (
 	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/backupfile"
+	"quorumlab/server/operate"
 )
 
 func TestPlayRefusesADamagedSnapshot(t *testing.T) {
@@ -20,21 +20,21 @@ func TestPlayRefusesADamagedSnapshot(t *testing.T) {
 	altered[len(altered)-1]++
 	for _, c := range []struct {
 		file    []byte
-		options backupfile.Options
+		options operate.BackupOptions
 		state   string // of the lab's import event
 		want    string
 	}{
 		{file: good[:len(good)-5000], want: "The file is truncated"},
 		{file: good, state: "unreadable", want: "the lab cannot read"},
 		{file: altered, want: "checksum does not match"},
-		{file: altered, options: backupfile.Options{SkipHashCheck: true}, state: "altered", want: "<nil>"},
+		{file: altered, options: operate.BackupOptions{SkipHashCheck: true}, state: "altered", want: "<nil>"},
 		{file: good[:len(good)-32], state: "unchecked", want: "<nil>"},
-		{file: good, options: backupfile.Options{Allowed: []string{"quota"}}, want: `no warning is named "quota"`},
-		{options: backupfile.Options{SkipHashCheck: true}, want: "require --snapshot"},
-		{options: backupfile.Options{Entry: "a.db"}, want: "require --snapshot"},
-		{options: backupfile.Options{Allowed: []string{"index"}}, want: "requires --snapshot"},
+		{file: good, options: operate.BackupOptions{Allowed: []string{"quota"}}, want: `no warning is named "quota"`},
+		{options: operate.BackupOptions{SkipHashCheck: true}, want: "require --snapshot"},
+		{options: operate.BackupOptions{Entry: "a.db"}, want: "require --snapshot"},
+		{options: operate.BackupOptions{Allowed: []string{"index"}}, want: "requires --snapshot"},
 	} {
-		p := &Session{Imported: importedSnapshot{Options: c.options}}
+		p := &ScriptSession{Imported: importedSnapshot{BackupOptions: c.options}}
 		if c.file != nil {
 			p.Snapshot = filepath.Join(t.TempDir(), "snapshot.db")
 			if err := os.WriteFile(p.Snapshot, c.file, 0o600); err != nil {
@@ -61,7 +61,7 @@ func TestSnapshotThatCannotFitIsRefused(t *testing.T) {
 		{4, 4, "4 members does not fit in the lab's memory. You can:\n  - use fewer members, with --members 3\n  - compact"},
 		{1, 1, "1 member does not fit in the lab's memory. You can:\n  - compact"},
 	} {
-		p := &Session{Snapshot: "big.db", World: recording.World{Members: c.members}}
+		p := &ScriptSession{Snapshot: "big.db", World: recording.World{Members: c.members}}
 		p.showImport(event.Event{Type: event.Import, Of: c.tooMany})
 		if got := fmt.Sprint(p.Imported.refusal); !strings.Contains(got, c.want) {
 			t.Errorf("%+v: got %s", c, got)

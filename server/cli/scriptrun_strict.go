@@ -1,4 +1,4 @@
-package scriptrun
+package cli
 
 import (
 	"errors"
@@ -6,22 +6,21 @@ import (
 	"io"
 
 	"quorumlab/lab/event"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // followTest passes the events of the script's terminal to the test, if there is one.
-func (p *Session) followTest(options *play.Options) {
+func (p *ScriptSession) followTest(options *engine.PlayOptions) {
 	if p.Test == nil {
 		return
 	}
-	kinds := judge.Types(event.Prompt, event.Command, event.Read, event.Exit, event.Strict)
+	kinds := engine.EventTypes(event.Prompt, event.Command, event.Read, event.Exit, event.Strict)
 	next := options.Host.OnEvent
 	options.Host.OnEvent = func(line []byte) {
 		if next != nil {
 			next(line)
 		}
-		if !judge.Is(line, kinds) {
+		if !engine.IsEvent(line, kinds) {
 			return
 		}
 		if e, err := event.Decode(line); err == nil && e.Session == 1 {
@@ -31,7 +30,7 @@ func (p *Session) followTest(options *play.Options) {
 }
 
 // testScript types the lines until one fails.
-func (p *Session) testScript(player *play.Player, script io.Reader) error {
+func (p *ScriptSession) testScript(player *engine.Player, script io.Reader) error {
 	if err := player.Strict(); err != nil {
 		return err
 	}
@@ -40,7 +39,7 @@ func (p *Session) testScript(player *play.Player, script io.Reader) error {
 		defer p.prompt(player)
 		return player.Line(p.fill(line))
 	})
-	if stuck, ok := errors.AsType[*play.Stuck](err); ok {
+	if stuck, ok := errors.AsType[*engine.Stuck](err); ok {
 		return p.Test.Result(fmt.Sprintf("within %s of simulated time (--patience)", stuck.Patience))
 	} else if err != nil {
 		return err

@@ -1,4 +1,4 @@
-package scriptrun
+package cli
 
 import (
 	"io"
@@ -10,7 +10,7 @@ import (
 
 	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/strict"
+	"quorumlab/server/operate"
 )
 
 func TestScriptStopsOnlyWhereItMust(t *testing.T) {
@@ -29,7 +29,7 @@ func TestScriptStopsOnlyWhereItMust(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var out strings.Builder
-			session := &Session{
+			session := &ScriptSession{
 				World:    recording.World{Members: 1},
 				Seed:     1,
 				Patience: time.Minute,
@@ -39,7 +39,7 @@ func TestScriptStopsOnlyWhereItMust(t *testing.T) {
 				Errs:     io.Discard,
 			}
 			if c.strict {
-				session.Test = strict.New("test.sh")
+				session.Test = operate.NewStrictTest("test.sh")
 			}
 			message := ""
 			if err := session.Run(t.Context(), module, strings.NewReader(c.script), true); err != nil {
@@ -56,7 +56,7 @@ func TestScriptStopsOnlyWhereItMust(t *testing.T) {
 }
 
 func TestAProgrammingExerciseNeedsUp(t *testing.T) {
-	session := Session{Exercise: "exact-counter", Errs: io.Discard}
+	session := ScriptSession{Exercise: "exact-counter", Errs: io.Discard}
 	if _, err := session.options(false); err == nil || !strings.Contains(err.Error(), "`quorumlab up --exercise exact-counter -- COMMAND`") {
 		t.Errorf("got %v", err)
 	}
@@ -64,7 +64,7 @@ func TestAProgrammingExerciseNeedsUp(t *testing.T) {
 
 func TestExerciseChoosesTheClusterAndStaysOutOfTheTranscript(t *testing.T) {
 	var out, errs strings.Builder
-	session := &Session{Exercise: "split-six", World: recording.World{Members: 3}, Out: &out, Errs: &errs}
+	session := &ScriptSession{Exercise: "split-six", World: recording.World{Members: 3}, Out: &out, Errs: &errs}
 	options, err := session.options(false)
 	if err != nil {
 		t.Fatal(err)

@@ -1,5 +1,4 @@
-// Package servecmd is `quorumlab serve`.
-package servecmd
+package cli
 
 import (
 	"context"
@@ -13,17 +12,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/server"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/publicurl"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/web"
-	"quorumlab/server/internal/workshopserver"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine"
 	"quorumlab/server/site"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/publicurl"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/web"
+	"quorumlab/server/workshop/workshopserver"
 )
 
 // maxRetentionDays keeps a huge --retention from overflowing into a cutoff in the future.
@@ -32,11 +29,11 @@ const maxRetentionDays = 36500
 // workshopFlags have no effect on a server without workshops.
 var workshopFlags = []string{"retention", "learner-quota", "workshop-quota", "grading-timeout", "checkpoints", "checkpoint-size"}
 
-func Command(source *labsource.Source) *cobra.Command {
+func ServeCommand(source *course.LabSource) *cobra.Command {
 	var address, dir, data, siteURL string
 	var days int
-	var grading verifier.Options
-	var monitoring cli.MetricsEndpoint
+	var gradingOptions grading.VerifierOptions
+	var monitoring MetricsEndpoint
 	var signIn oidcOptions
 	var noGrading, watch bool
 	var learnerQuota, workshopQuota uint32
@@ -95,9 +92,9 @@ server can tell clients apart.`,
 
   # Grade a recording over HTTP
   curl -d @run.json -H 'Content-Type: application/json' http://127.0.0.1:8080/api/v1/verdicts`,
-		Args: cli.NoArgs,
+		Args: NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			if err := cli.CheckLocation(data, database()); err != nil {
+			if err := CheckLocation(data, database()); err != nil {
 				return err
 			}
 			hasWorkshops := data != "" || database() != ""
@@ -112,7 +109,7 @@ server can tell clients apart.`,
 				}
 			}
 			if !hasWorkshops {
-				if err := cli.RefuseUnused(cmd.Flags(), "requires --data or --database", workshopFlags...); err != nil {
+				if err := RefuseUnused(cmd.Flags(), "requires --data or --database", workshopFlags...); err != nil {
 					return err
 				}
 			}
@@ -152,7 +149,7 @@ server can tell clients apart.`,
 			if err != nil {
 				return err
 			}
-			if err := grading.Validate(); err != nil {
+			if err := gradingOptions.Validate(); err != nil {
 				return err
 			}
 			if noGrading && database() == "" {
@@ -163,7 +160,7 @@ server can tell clients apart.`,
 			runtime.GOMAXPROCS(2 * runtime.GOMAXPROCS(0))
 			source.Warn = func(err error) { log.Warn("compiled lab", "error", err.Error()) }
 			// Listen first: a server that cannot start must not migrate the database.
-			listener, err := cli.Listen("addr", address)
+			listener, err := Listen("addr", address)
 			if err != nil {
 				return err
 			}
@@ -174,7 +171,7 @@ server can tell clients apart.`,
 			defer monitoring.Close()
 			var workshops *workshopserver.Server
 			var store *store.Store
-			var stored labs.Source
+			var stored engine.LabSource
 			if hasWorkshops {
 				if workshops, err = workshopserver.Open(cmd.Context(), data, database(), log); err != nil {
 					return err
@@ -185,10 +182,10 @@ server can tell clients apart.`,
 				workshops.Abort = fail
 				workshops.Store.SetQuotas(int64(learnerQuota)<<20, int64(workshopQuota)<<20)
 				store = workshops.Store
-				stored = verifier.StoredLabs(cmd.Context(), store)
+				stored = grading.StoredLabs(cmd.Context(), store)
 			}
 			monitoring.Serve(store, log)
-			compiled := verifier.Start(cmd.Context(), source, stored, known, grading, log)
+			compiled := grading.StartVerifier(cmd.Context(), source, stored, known, gradingOptions, log)
 			if source.File != "" {
 				go func() {
 					if err := compiled.Wait(ctx); err != nil {
@@ -219,7 +216,7 @@ server can tell clients apart.`,
 				config.Static = web.NewSite(workshops.Store, files)
 			}
 			app := server.New(config)
-			if err := cli.Serve(ctx, listener, app, log, greet); err != nil || len(failed) == 0 {
+			if err := Serve(ctx, listener, app, log, greet); err != nil || len(failed) == 0 {
 				return err
 			}
 			return <-failed
@@ -227,21 +224,21 @@ server can tell clients apart.`,
 	}
 	cmd.Flags().StringVar(&address, "addr", "127.0.0.1:8080", "`HOST:PORT` to listen on")
 	cmd.Flags().StringVar(&siteURL, "url", "", "public `URL` of the server, such as https://example.org/etcd")
-	cli.ContentFlag(cmd, &dir)
+	ContentFlag(cmd, &dir)
 	cmd.Flags().BoolVar(&watch, "watch", false, "with --content, reload pages when a file changes, and show errors in them")
 	cmd.Flags().StringVar(&data, "data", "", "enable workshops and store their database in `DIR`")
-	database = cli.DatabaseFlag(cmd.Flags())
+	database = DatabaseFlag(cmd.Flags())
 	cmd.Flags().IntVar(&days, "retention", 0,
 		"delete workshops and their runs this many `DAYS` after they are closed or archived (default: never)")
 	cmd.Flags().Uint32Var(&learnerQuota, "learner-quota", sqldb.DefaultLearnerQuotaMB,
 		"storage limit per learner in a workshop, in `MB`")
 	cmd.Flags().Uint32Var(&workshopQuota, "workshop-quota", sqldb.DefaultWorkshopQuotaMB,
 		"storage limit for all learners in a workshop combined, in `MB`")
-	cli.GradingFlags(&grading, cmd)
+	GradingFlags(&gradingOptions, cmd)
 	monitoring.Register(cmd)
 	signIn.register(cmd.Flags())
 	cmd.Flags().BoolVar(&noGrading, "no-grading", false, `with --database, leave submissions to "quorumlab grader"`)
 	cmd.Flags().IPNetSliceVar(&proxies, "proxy", nil, "trust X-Forwarded-For from this `NETWORK`, such as 127.0.0.1/32")
-	cli.Expect(cmd.Flags().Lookup("proxy"), "a network such as 127.0.0.1/32 or 192.0.2.0/24")
+	Expect(cmd.Flags().Lookup("proxy"), "a network such as 127.0.0.1/32 or 192.0.2.0/24")
 	return cmd
 }

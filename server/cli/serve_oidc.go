@@ -1,4 +1,4 @@
-package servecmd
+package cli
 
 import (
 	"errors"
@@ -12,10 +12,10 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/internal/savedtext"
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/remote"
-	"quorumlab/server/internal/sso"
+	"quorumlab/internal/datadir"
+	"quorumlab/internal/saved"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/sso"
 )
 
 const (
@@ -116,7 +116,7 @@ func readSecret(path string) (string, error) {
 	} else if len(data) > maxSecretBytes {
 		return "", fmt.Errorf("%s is larger than %d KiB", path, maxSecretBytes>>10)
 	}
-	text, err := savedtext.Text(data)
+	text, err := saved.Text(data)
 	if err != nil {
 		return "", fmt.Errorf("%s: %w", path, err)
 	}

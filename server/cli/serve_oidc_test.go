@@ -1,4 +1,4 @@
-package servecmd
+package cli
 
 import (
 	"os"
@@ -42,7 +42,7 @@ func TestOIDCFlags(t *testing.T) {
 	if p, err := credited.provider(true); err != nil || p.ClientSecret != "from systemd" {
 		t.Errorf("want the credential, got %v", err)
 	}
-	unit, err := os.ReadFile("../../../cmd/release/quorumlab.service")
+	unit, err := os.ReadFile("../cmd/release/quorumlab.service")
 	if want := "\nLoadCredential=" + oidcCredential + ":/etc/quorumlab/oidc-secret\n"; !strings.Contains(string(unit), want) {
 		t.Errorf("quorumlab.service lacks %q: %v", want, err)
 	}

@@ -1,4 +1,4 @@
-package servecmd
+package cli
 
 import (
 	"cmp"
@@ -12,12 +12,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/internal/coursefs"
-	"quorumlab/server/dev"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/internal/course/coursefs"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/course"
+	"quorumlab/server/site/dev"
 )
 
 // checkWatch validates the flags that accompany --watch.
@@ -26,7 +24,7 @@ func checkWatch(dir string, hasWorkshops bool) error {
 	case dir == "":
 		return errors.New("--watch requires --content DIR")
 	case hasWorkshops:
-		return errors.New("--watch cannot be used with --data, --database or $" + cli.DatabaseVariable + ": every save " +
+		return errors.New("--watch cannot be used with --data, --database or $" + DatabaseVariable + ": every save " +
 			"would reload your learners' pages, and a workshop keeps the version of an exercise that was added to it. " +
 			"Write with --watch, then restart without it to teach")
 	}
@@ -39,7 +37,7 @@ func checkWatch(dir string, hasWorkshops bool) error {
 // WatchCourse serves the course in dir, or its errors, and rebuilds it after each change until ctx ends. It passes the
 // exercises of each successful build to grade before any page has them. public may be nil.
 func WatchCourse(
-	ctx context.Context, source *labsource.Source, dir string, public *url.URL, grade func(*course.Known), log *slog.Logger,
+	ctx context.Context, source *course.LabSource, dir string, public *url.URL, grade func(*course.Known), log *slog.Logger,
 ) (http.Handler, error) {
 	// The rest of dir may hold anything, even this server's log.
 	changes, err := dev.WatchOptional(ctx, filepath.Join(dir, "lessons"), filepath.Join(dir, "exercises"))

@@ -1,4 +1,4 @@
-package servecmd
+package cli
 
 import (
 	"context"
@@ -6,23 +6,21 @@ import (
 	"errors"
 	"sync"
 
-	"quorumlab/exercises"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/authoring"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/scriptrun"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // setupChecker finds failed setup commands for `serve --watch`. It is not safe for concurrent use.
 type setupChecker struct {
-	module  func() (*host.Module, error)
+	module  func() (*engine.Module, error)
 	correct map[string]bool // setups that need not run again after other edits
 }
 
-func newSetupChecker(ctx context.Context, source *labsource.Source) *setupChecker {
+func newSetupChecker(ctx context.Context, source *course.LabSource) *setupChecker {
 	return &setupChecker{
-		module:  sync.OnceValues(func() (*host.Module, error) { return source.Module(ctx) }),
+		module:  sync.OnceValues(func() (*engine.Module, error) { return source.Module(ctx) }),
 		correct: map[string]bool{},
 	}
 }
@@ -45,8 +43,8 @@ func (c *setupChecker) check(ctx context.Context, own *course.Custom) (problems 
 		if err != nil {
 			return err
 		}
-		trace := authoring.Trace{Exercise: e}
-		scriptrun.TraceSetup(ctx, module, &trace, 1)
+		trace := author.Trace{Exercise: e}
+		traceSetup(ctx, module, &trace, 1)
 		c.correct[string(setup)] = len(trace.Failures()) == 0
 		for _, text := range trace.Failures() {
 			problems = errors.Join(problems, errors.New(text))

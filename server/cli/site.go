@@ -1,5 +1,4 @@
-// Package sitecmd is `quorumlab site`.
-package sitecmd
+package cli
 
 import (
 	"cmp"
@@ -12,10 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
+	"quorumlab/internal/console"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/course"
 )
 
 // absoluteURL matches the addresses that are valid in a sitemap, and to which a path can be appended.
@@ -24,7 +22,7 @@ var absoluteURL = regexp.MustCompile(`(?i)^https?://[^/?#\pZ\pC][^?#\pZ\pC]*$`)
 // withUser matches credentials even in an address that does not parse, whose error would repeat them.
 var withUser = regexp.MustCompile(`^([^/]*//)?[^/]*@`)
 
-func Command() *cobra.Command {
+func SiteCommand() *cobra.Command {
 	var out, dir, url, archive, track, module string
 	cmd := &cobra.Command{
 		Use:   "site (--out DIR | --scorm FILE.zip)",
@@ -98,9 +96,9 @@ func Command() *cobra.Command {
 	cmd.Flags().StringVar(&archive, "scorm", "", "write a SCORM 1.2 package to `FILE.zip`, replacing an existing file")
 	cmd.Flags().StringVar(&track, "track", "", "with --scorm, the `ID` of the track to complete (default: the whole course)")
 	cmd.Flags().StringVar(&module, "module", "", "with --scorm, the `ID` of a module to complete instead of a track")
-	cli.ContentFlag(cmd, &dir)
+	ContentFlag(cmd, &dir)
 	cmd.Flags().StringVar(&url, "url", "", "public `URL` of the site, for the sitemap and the links on the 404 page")
-	cmd.AddCommand(checkCommand())
+	cmd.AddCommand(siteCheckCommand())
 	return cmd
 }
 

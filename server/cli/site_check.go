@@ -1,15 +1,15 @@
-package sitecmd
+package cli
 
 import (
 	"fmt"
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/sitecheck"
+	"quorumlab/internal/console"
+	"quorumlab/server/site/sitecheck"
 )
 
-func checkCommand() *cobra.Command {
+func siteCheckCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:   "check URL",
 		Short: "Check that a deployed site is served correctly",

@@ -1,4 +1,4 @@
-package sitecmd
+package cli
 
 import (
 	"fmt"
@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/console"
+	"quorumlab/internal/console"
 )
 
 // writeDirectory fills out only once write has succeeded, so that nobody uploads half a site. The files are staged

@@ -1,4 +1,4 @@
-package sitecmd
+package cli
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package sitecmd
+package cli
 
 import (
 	"cmp"
@@ -11,10 +11,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/scorm"
+	"quorumlab/internal/console"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/course"
 )
 
 // writePackage is `site --scorm`. An existing file is replaced only by a complete package.
@@ -39,7 +38,7 @@ func writePackage(cmd *cobra.Command, file string, packaging build.Packaging, di
 	}
 	console.Advise(cmd.ErrOrStderr(), built.Advice())
 	course := built.Package()
-	archive, err := scorm.Zip(built.Site(), course)
+	archive, err := build.ZipSCORM(built.Site(), course)
 	if err != nil {
 		return err
 	} else if cmd.Context().Err() != nil {
@@ -51,9 +50,9 @@ func writePackage(cmd *cobra.Command, file string, packaging build.Packaging, di
 	}
 	fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s, %.1f MB\n",
 		file, course.Title, console.Count(len(course.Steps), "step"), float64(len(archive))/1e6)
-	if len(archive) > scorm.MaxBytes {
+	if len(archive) > build.MaxBytes {
 		fmt.Fprintf(cmd.ErrOrStderr(), "warning: the package is larger than %d MB; check the upload limit of your LMS, "+
-			"or use smaller images\n", scorm.MaxBytes/1_000_000)
+			"or use smaller images\n", build.MaxBytes/1_000_000)
 	}
 	return nil
 }

@@ -1,5 +1,4 @@
-// Package snapshotcmd is `quorumlab snapshot`.
-package snapshotcmd
+package cli
 
 import (
 	"cmp"
@@ -12,20 +11,17 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/dbcheck"
-	"quorumlab/internal/plainjson"
-	"quorumlab/internal/unpack"
-	"quorumlab/server/internal/backupfile"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/strict"
+	"quorumlab/internal/backup"
+	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
+	"quorumlab/server/operate"
 )
 
-func Command() *cobra.Command {
+func SnapshotCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "snapshot",
 		Short: "Check a backup of a real etcd cluster",
-		Args:  cli.NoArgs,
+		Args:  NoArgs,
 		RunE:  func(cmd *cobra.Command, _ []string) error { return cmd.Help() },
 	}
 	cmd.AddCommand(snapshotCheckCommand())
@@ -39,7 +35,7 @@ func snapshotCheckCommand() *cobra.Command {
 	// unchecked returns err, after giving a reader of the JSON a result: `jq -e` can succeed on empty input.
 	unchecked := func(cmd *cobra.Command, file string, err error) error {
 		if asJSON {
-			checked := checkedBackup{File: file, Report: dbcheck.Unchecked(err)}
+			checked := checkedBackup{File: file, Report: backup.Unchecked(err)}
 			checked.Result = checked.Strict(nil)
 			_ = checked.print(cmd.OutOrStdout(), true) // err matters more
 		}
@@ -61,7 +57,7 @@ could not be checked, or has a warning: anything that would stop a restore or
 expose a Secret. The first line of the report, and strict.passed in the JSON,
 say the same. --allow accepts a warning by its name:
 
-` + strict.Help(dbcheck.WarningKinds),
+` + operate.StrictHelp(backup.WarningKinds),
 		Example: `  # Fail a backup job if etcd could not use the snapshot, or if it exposes a Secret
   quorumlab snapshot check backup.db
 
@@ -81,7 +77,7 @@ say the same. --allow accepts a warning by its name:
 			if err := gate.resolve(); err != nil {
 				return unchecked(cmd, "", err)
 			}
-			opener := backupfile.NewOpener(args[0], entry, "--entry", dbcheck.MaxBytes)
+			opener := operate.NewBackupOpener(args[0], entry, "--entry", backup.MaxBytes)
 			opener.Stdin = cmd.InOrStdin()
 			checked, err := checkBackup(cmd.Context(), opener)
 			if cmd.Context().Err() != nil {
@@ -108,42 +104,42 @@ say the same. --allow accepts a warning by its name:
 
 // checkedBackup is the output of `snapshot check --json`.
 type checkedBackup struct {
-	File    string         `json:"file"`
-	Archive string         `json:"archive,omitempty"`
-	Entry   string         `json:"entry,omitempty"`
-	Result  dbcheck.Strict `json:"strict"`
-	*dbcheck.Report
+	File    string        `json:"file"`
+	Archive string        `json:"archive,omitempty"`
+	Entry   string        `json:"entry,omitempty"`
+	Result  backup.Strict `json:"strict"`
+	*backup.Report
 }
 
-func checkBackup(ctx context.Context, opener backupfile.Opener) (checkedBackup, error) {
+func checkBackup(ctx context.Context, opener operate.BackupOpener) (checkedBackup, error) {
 	checked := checkedBackup{File: opener.ShownName()}
-	var others *dbcheck.Others
-	opener.Inspect = func() func(unpack.Other) {
-		others = &dbcheck.Others{}
+	var others *backup.Others
+	opener.Inspect = func() func(backup.OtherFile) {
+		others = &backup.Others{}
 		return others.Inspect
 	}
-	backup, err := opener.Open(ctx)
-	var refused *unpack.Error
-	if errors.As(err, &refused) && refused.Kind == unpack.Damaged {
-		checked.Report = dbcheck.DamagedArchive(refused.Message)
+	opened, err := opener.Open(ctx)
+	var refused *backup.ExtractError
+	if errors.As(err, &refused) && refused.Kind == backup.Damaged {
+		checked.Report = backup.DamagedArchive(refused.Message)
 		return checked, nil
 	} else if err != nil {
 		return checked, err
 	}
-	defer backup.Close()
-	checked.Archive, checked.Entry = backup.Format, backup.Entry
+	defer opened.Close()
+	checked.Archive, checked.Entry = opened.Format, opened.Entry
 	progress, erase := console.ShowPercent("Checking")
 	defer erase()
-	if checked.Report, err = dbcheck.Check(ctx, backup, backup.Size(), progress); err != nil {
+	if checked.Report, err = backup.Check(ctx, opened, opened.Size(), progress); err != nil {
 		return checked, fmt.Errorf("%s: %w", checked.File, err)
 	}
-	checked.AddArchive(backup.Found, others)
+	checked.AddArchive(opened.Found, others)
 	return checked, nil
 }
 
 func (c checkedBackup) print(out io.Writer, asJSON bool) error {
 	if asJSON {
-		return plainjson.Write(out, c, plainjson.Indented)
+		return readable.WriteJSON(out, c, readable.Indented)
 	}
 	sections := c.Sections(c.Result.Allowed...)
 	sections[0].Title += ": " + c.File
@@ -159,7 +155,7 @@ func (c checkedBackup) print(out io.Writer, asJSON bool) error {
 }
 
 // sectionText leaves paragraphs for the terminal to wrap, so that a command in one can be copied.
-func sectionText(s dbcheck.Section) string {
+func sectionText(s backup.Section) string {
 	text := s.Title + "\n"
 	for _, line := range s.Lines {
 		text += "  " + line + "\n"

@@ -1,4 +1,4 @@
-package snapshotcmd
+package cli
 
 import (
 	"archive/zip"
@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/dbcheck"
-	"quorumlab/lab/api"
-	"quorumlab/lab/snapfile"
+	"quorumlab/internal/backup"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 // secretWith returns a snapshot in which a Secret has had the values.
@@ -84,7 +84,7 @@ func TestEveryFormOfTheReportAgreesWithTheExitStatus(t *testing.T) {
 			}
 			var report struct {
 				Intact bool
-				Strict dbcheck.Strict
+				Strict backup.Strict
 			}
 			out, err := run(test.file, append(c.flags, "--json")...)
 			if json.Unmarshal([]byte(out), &report) != nil || !report.Intact || (err == nil) != passes ||
@@ -99,7 +99,7 @@ func TestDamageCannotBeAllowed(t *testing.T) {
 	good := secretWith(snapfile.Meta{}, "AAAA1111")
 	changed := bytes.Replace(good, []byte("AAAA"), []byte("BAAA"), 1)
 	var all []string
-	for _, w := range dbcheck.WarningKinds {
+	for _, w := range backup.WarningKinds {
 		all = append(all, w.Kind)
 	}
 	for _, file := range [][]byte{slices.Concat(changed, make([]byte, 64<<10-len(good))), zipped(good, "a", "b")[:100]} {

@@ -1,5 +1,4 @@
-// Package transcriptcmd is `quorumlab transcript`.
-package transcriptcmd
+package cli
 
 import (
 	"context"
@@ -14,17 +13,17 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/plainjson"
-	"quorumlab/lab/scenario"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/transcript"
+	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
+	"quorumlab/lab/observe/scenario"
+	"quorumlab/server/author/transcript"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // transcribing is one run of `quorumlab transcript`.
 type transcribing struct {
-	module  *host.Module
+	module  *engine.Module
 	rules   *scenario.Rules
 	seed    uint64
 	dir     string // for the lab's own recordings
@@ -37,7 +36,7 @@ type transcribing struct {
 	errs    io.Writer
 }
 
-func Command(source *labsource.Source) *cobra.Command {
+func TranscriptCommand(source *course.LabSource) *cobra.Command {
 	t := &transcribing{}
 	cmd := &cobra.Command{
 		Use:   "transcript [flags] FILE.jsonl...",
@@ -263,7 +262,7 @@ func (t *transcribing) reportJSON(s *scenario.Scenario, one *transcribed) error 
 	for _, p := range one.result.Problems {
 		problems = append(problems, fmt.Sprintf("%d: %s", p.Line, p.Text))
 	}
-	return plainjson.Write(t.out, struct {
+	return readable.WriteJSON(t.out, struct {
 		Scenario    string           `json:"scenario"`
 		File        string           `json:"file"`
 		Matched     int              `json:"matched"`

@@ -1,5 +1,4 @@
-// Package upcmd is `quorumlab up`.
-package upcmd
+package cli
 
 import (
 	"cmp"
@@ -21,17 +20,16 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/sitespec"
+	"quorumlab/internal/console"
+	"quorumlab/internal/layout/sitespec"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/gradereport"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/strict"
-	"quorumlab/server/internal/up"
+	"quorumlab/server/operate"
+	"quorumlab/server/operate/up"
 	"quorumlab/server/site"
+	"quorumlab/server/site/course"
+	"quorumlab/server/verify"
 )
 
 // With links and disks this fast, a write completes within one tick.
@@ -62,7 +60,7 @@ type upOptions struct {
 	placed recording.World // holds the sites and the version, once they have been checked
 }
 
-func Command(source *labsource.Source) *cobra.Command {
+func UpCommand(source *course.LabSource) *cobra.Command {
 	o := &upOptions{}
 	cmd := &cobra.Command{
 		Use:   "up [flags] [-- COMMAND [ARG...]]",
@@ -80,7 +78,7 @@ and exits with status 1. It also exits with 1 if COMMAND succeeds before the
 script has finished. Write "! cmd" or "cmd || true" for a command that must or
 may fail. A warning fails the run too, unless --allow names it:
 
-` + strict.Help(up.Warnings) + `
+` + operate.StrictHelp(up.Warnings) + `
 
 With --snapshot, the members start with the data of a backup, so that real tools
 can read it. They require TLS, which keeps other users of this machine out. No
@@ -107,10 +105,10 @@ is 0 only if every step passes.`,
 	}
 	flags := cmd.Flags()
 	flags.IntVar(&o.members, "members", 3, "number of etcd members, 1 to 9")
-	cli.EtcdVersionFlag(&o.etcd, flags)
-	cli.SiteFlags(&o.sites, flags)
+	EtcdVersionFlag(&o.etcd, flags)
+	SiteFlags(&o.sites, flags)
 	o.engine.register(flags)
-	cli.SnapshotFlags(&o.snapshot.file, &o.snapshot.Options, flags, "serve the data of the etcd snapshot in `FILE`")
+	SnapshotFlags(&o.snapshot.file, &o.snapshot.BackupOptions, flags, "serve the data of the etcd snapshot in `FILE`")
 	flags.Uint64Var(&o.seed, "seed", 1, "random seed for the simulation")
 	flags.IntVar(&o.port, "port", 0, fmt.Sprintf(
 		"`PORT` of the page; member N listens on PORT+N (default %d, or the next free block of ten)", up.DefaultPort))
@@ -159,7 +157,7 @@ func (o *upOptions) world() recording.World {
 	return world
 }
 
-func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
+func (o *upOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 	if err := cmp.Or(o.checkSnapshot(cmd.Flags()), o.checkExercise(cmd), o.checkAllowed(), o.engine.check(), o.check()); err != nil {
 		return err
 	}
@@ -173,9 +171,9 @@ func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 	o.members = o.placed.Members
 	o.tls = o.tls || o.impliesTLS(cmd.Flags())
 	r := &upRun{upOptions: o, cmd: cmd, errs: cmd.ErrOrStderr()}
-	r.interactive = len(o.command) == 0 && cli.IsTyped(cmd, nil)
+	r.interactive = len(o.command) == 0 && IsTyped(cmd, nil)
 	if o.script != "" {
-		script, err := cli.OpenScript(cmd, []string{o.script})
+		script, err := OpenScript(cmd, []string{o.script})
 		if err != nil {
 			return fmt.Errorf("--script: %w", err)
 		}
@@ -197,7 +195,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *labsource.Source) error {
 	r.terminal = up.NewTerminal(transcript)
 	options.BasePort, options.OnShell, options.Warn = listener.Addr().(*net.TCPAddr).Port, r.terminal.See, r.warn
 	if o.strict && o.script != "" {
-		r.test = strict.New(o.script)
+		r.test = operate.NewStrictTest(o.script)
 		options.OnShell = func(e *event.Event) { r.test.See(e); r.terminal.See(e) }
 	}
 	if r.session, err = r.start(o.engine.load(source, lab), options); err != nil {
@@ -270,7 +268,7 @@ func saveSession(out io.Writer, file string, recorded up.Recorded) error {
 	}
 	part := "the session"
 	if recorded.Full {
-		part = fmt.Sprintf("the first %s of the session", gradereport.Seconds(int64(recorded.Ticks)*recording.TickMicros))
+		part = fmt.Sprintf("the first %s of the session", verify.Seconds(int64(recorded.Ticks)*recording.TickMicros))
 	}
 	fmt.Fprintf(out, "Saved %s to %s: %s, SHA-256 %s.\n", part, file, console.Count(recorded.Events, "event"), recorded.Hash)
 	if recorded.Exercise != nil {

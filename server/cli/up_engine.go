@@ -1,4 +1,4 @@
-package upcmd
+package cli
 
 import (
 	"context"
@@ -9,12 +9,10 @@ import (
 	"github.com/spf13/pflag"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/nodehost"
-	"quorumlab/server/internal/up"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine"
+	"quorumlab/server/operate/up"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
 )
 
 // upEngine is the value of `quorumlab up --engine`. The empty one prefers Node.js.
@@ -29,15 +27,15 @@ func (e upEngine) check() error {
 	if e == "" {
 		return nil
 	}
-	return verifier.CheckEngine(string(e))
+	return grading.CheckEngine(string(e))
 }
 
 // load returns a lab in this engine. wazero compiles the lab only if it has to run it.
-func (e upEngine) load(source *labsource.Source, lab labs.Lab) up.Lab {
+func (e upEngine) load(source *course.LabSource, lab engine.Lab) up.Lab {
 	boot := func(ctx context.Context, of *recording.Recording, see func([]byte)) (up.Simulation, error) {
 		if e != "wazero" {
 			simulation, err := bootInNode(ctx, lab, of, see)
-			if err == nil || errors.As(err, new(*host.Crash)) || errors.As(err, new(*host.Refused)) {
+			if err == nil || errors.As(err, new(*engine.Crash)) || errors.As(err, new(*engine.Refused)) {
 				return simulation, err // wazero would do the same
 			} else if e == "node" {
 				return nil, fmt.Errorf("--engine node: %w", err)
@@ -47,7 +45,7 @@ func (e upEngine) load(source *labsource.Source, lab labs.Lab) up.Lab {
 		if err != nil {
 			return nil, err
 		}
-		module, err := source.Telling(labsource.Compile)(ctx, wasm, source.CacheDir())
+		module, err := source.Telling(course.Compile)(ctx, wasm, source.CacheDir())
 		if err != nil {
 			return nil, err
 		}
@@ -56,13 +54,13 @@ func (e upEngine) load(source *labsource.Source, lab labs.Lab) up.Lab {
 	return up.Lab{SHA256: lab.SHA256, Boot: boot}
 }
 
-func bootInNode(ctx context.Context, lab labs.Lab, of *recording.Recording, see func([]byte)) (up.Simulation, error) {
-	script, err := verifier.NodeScript()
+func bootInNode(ctx context.Context, lab engine.Lab, of *recording.Recording, see func([]byte)) (up.Simulation, error) {
+	script, err := grading.NodeScript()
 	if err != nil {
 		return nil, err
 	}
-	alone, err := nodehost.StartAlone(ctx, nodehost.Config{
-		Script: script, Find: func(string) (labs.Lab, error) { return lab, nil }, MemoryBytes: host.DefaultMemoryLimitBytes,
+	alone, err := engine.StartNodeAlone(ctx, engine.NodeConfig{
+		Script: script, Find: func(string) (engine.Lab, error) { return lab, nil }, MemoryBytes: engine.DefaultMemoryLimitBytes,
 	}, of, see)
 	return nodeSimulation{alone}, err
 }
@@ -72,7 +70,7 @@ type nodeSimulation struct{ up.Simulation }
 
 func (s nodeSimulation) Step(inputs []json.RawMessage) error {
 	err := s.Simulation.Step(inputs)
-	if errors.Is(err, host.ErrEngine) {
+	if errors.Is(err, engine.ErrEngine) {
 		return fmt.Errorf("%w; --engine wazero runs without Node.js", err)
 	}
 	return err

@@ -1,4 +1,4 @@
-package upcmd
+package cli
 
 import (
 	"fmt"
@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/console"
+	"quorumlab/internal/console"
 )
 
 // saveRecentEvents complements the recording of a failed session, if that ends before the failure.

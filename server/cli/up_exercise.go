@@ -1,4 +1,4 @@
-package upcmd
+package cli
 
 import (
 	"context"
@@ -12,12 +12,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/grader"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/up"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
+	"quorumlab/internal/console"
+	"quorumlab/server/engine"
+	"quorumlab/server/operate/up"
+	"quorumlab/server/site/course"
 )
 
 // checkExercise refuses the flags that an exercise replaces.
@@ -51,7 +49,7 @@ func (o *upOptions) checkExercise(cmd *cobra.Command) error {
 func (o *upOptions) isAssignment() bool { return strings.ContainsAny(o.exercise, `./\`) }
 
 // cluster returns the lab and the cluster that the flags select.
-func (o *upOptions) cluster(source *labsource.Source) (labs.Lab, up.Options, error) {
+func (o *upOptions) cluster(source *course.LabSource) (engine.Lab, up.Options, error) {
 	options := up.Options{World: o.world(), Seed: o.seed}
 	if o.isAssignment() {
 		lab, err := readAssignment(source, o.exercise, &options)
@@ -63,7 +61,7 @@ func (o *upOptions) cluster(source *labsource.Source) (labs.Lab, up.Options, err
 	if o.exercise != "" {
 		e, err := course.FindProgram(o.exercise, o.folders)
 		if err != nil {
-			return labs.Lab{}, options, fmt.Errorf("--exercise: %w", err)
+			return engine.Lab{}, options, fmt.Errorf("--exercise: %w", err)
 		}
 		judged := course.Judgeable(e)
 		options.World, options.Exercise = e.World, &judged
@@ -74,33 +72,33 @@ func (o *upOptions) cluster(source *labsource.Source) (labs.Lab, up.Options, err
 
 // readAssignment takes the lab, the cluster, the seed and the exercise from a recording. A workshop gives each learner
 // one that has not started yet.
-func readAssignment(source *labsource.Source, file string, options *up.Options) (labs.Lab, error) {
+func readAssignment(source *course.LabSource, file string, options *up.Options) (engine.Lab, error) {
 	rec, err := console.ReadRecording(file)
 	if err != nil {
-		return labs.Lab{}, err
+		return engine.Lab{}, err
 	}
 	var first struct{ Spec json.RawMessage }
 	if rec.Exercise == nil || len(rec.Inputs) == 0 || json.Unmarshal(rec.Inputs[0].Data, &first) != nil {
-		return labs.Lab{}, fmt.Errorf("%s: this recording has no exercise", file)
+		return engine.Lab{}, fmt.Errorf("%s: this recording has no exercise", file)
 	}
 	all, err := source.All()
 	if err != nil {
-		return labs.Lab{}, err
+		return engine.Lab{}, err
 	}
 	lab, err := all.Find(rec.Lab)
 	if err != nil {
-		return labs.Lab{}, fmt.Errorf("%s needs lab %.12s…, which this release does not have; "+
+		return engine.Lab{}, fmt.Errorf("%s needs lab %.12s…, which this release does not have; "+
 			"use the same release of quorumlab as the workshop's server", file, rec.Lab)
 	}
 	spec, err := grader.Parse(first.Spec)
 	if err != nil {
-		return labs.Lab{}, fmt.Errorf("%s: %w", file, err)
+		return engine.Lab{}, fmt.Errorf("%s: %w", file, err)
 	}
 	if !spec.IsProgram() {
-		return labs.Lab{}, fmt.Errorf("%s: %s is not a programming exercise", file, spec.ID)
+		return engine.Lab{}, fmt.Errorf("%s: %s is not a programming exercise", file, spec.ID)
 	}
 	options.World, options.Seed = rec.World, rec.Seed
-	options.Exercise = &judge.Exercise{SHA256: rec.Exercise.SHA256, JSON: first.Spec, Spec: spec}
+	options.Exercise = &engine.Exercise{SHA256: rec.Exercise.SHA256, JSON: first.Spec, Spec: spec}
 	return lab, nil
 }
 

@@ -1,6 +1,6 @@
 //go:build unix
 
-package upcmd
+package cli
 
 import (
 	"os"

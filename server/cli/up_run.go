@@ -1,4 +1,4 @@
-package upcmd
+package cli
 
 import (
 	"context"
@@ -14,11 +14,11 @@ import (
 	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/savedtext"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/strict"
-	"quorumlab/server/internal/up"
+	"quorumlab/internal/console"
+	"quorumlab/internal/saved"
+	"quorumlab/server/engine"
+	"quorumlab/server/operate"
+	"quorumlab/server/operate/up"
 )
 
 // upRun is a session of `quorumlab up` whose cluster is ready.
@@ -28,8 +28,8 @@ type upRun struct {
 	errs     io.Writer
 	session  *up.Session
 	terminal *up.Terminal
-	lines    io.Reader    // of the script; nil if there is none
-	test     *strict.Test // nil without a script, or with --strict=false
+	lines    io.Reader           // of the script; nil if there is none
+	test     *operate.StrictTest // nil without a script, or with --strict=false
 	env      []string
 	warnings warnings
 
@@ -67,7 +67,7 @@ func (r *upRun) supervise() error {
 	stop()
 	<-script
 	failed := <-cluster
-	if crash, ok := errors.AsType[*host.Crash](failed); ok {
+	if crash, ok := errors.AsType[*engine.Crash](failed); ok {
 		return fmt.Errorf("the simulation crashed:\n%s", crash.Text)
 	} else if failed != nil {
 		return failed
@@ -167,7 +167,7 @@ func (r *upRun) runTerminal(ctx context.Context, signals <-chan os.Signal, scrip
 			fmt.Fprintln(r.errs, "Type `lab help` for the faults. Ctrl+D stops the cluster.")
 			err = r.terminal.Interact(ctx, r.session, os.Stdin)
 		} else {
-			err = r.terminal.Script(ctx, r.session, savedtext.NewReader(r.cmd.InOrStdin()), func(line, status int) {
+			err = r.terminal.Script(ctx, r.session, saved.NewTextReader(r.cmd.InOrStdin()), func(line, status int) {
 				r.warn(up.WarnFailedCommand, fmt.Sprintf("standard input: line %d exited with status %d", line, status))
 			})
 		}

@@ -1,4 +1,4 @@
-package upcmd
+package cli
 
 import (
 	"context"
@@ -13,18 +13,18 @@ import (
 	"github.com/mattn/go-isatty"
 	"github.com/spf13/pflag"
 
-	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/backup"
+	"quorumlab/internal/console"
 	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
-	"quorumlab/server/internal/backupfile"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/up"
+	"quorumlab/server/operate"
+	"quorumlab/server/operate/up"
 )
 
 // upSnapshot is `quorumlab up --snapshot` and the flags that go with it.
 type upSnapshot struct {
 	file string
-	backupfile.Options
+	operate.BackupOptions
 }
 
 // checkSnapshot refuses the flags that need a snapshot, or that cannot be used with one.
@@ -75,12 +75,12 @@ func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Option
 		return nil, fmt.Errorf("%s cannot be restored:\n  %s\n  To use the data anyway, pass --skip-hash-check",
 			name, report.Warnings[i].Message)
 	}
-	if err := backupfile.FitVersion(&options.World, r.etcd != "", report); err != nil {
+	if err := operate.FitVersion(&options.World, r.etcd != "", report); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	if r.record != "" && len(file) > backupfile.RecordableBytes {
+	if r.record != "" && len(file) > operate.RecordableBytes {
 		return nil, fmt.Errorf("--record takes a snapshot of at most %s, and %s has %s",
-			readable.Bytes(backupfile.RecordableBytes), name, readable.Bytes(int64(len(file))))
+			readable.Bytes(operate.RecordableBytes), name, readable.Bytes(int64(len(file))))
 	}
 	fmt.Fprintf(r.errs, "%s has %s at revision %d.\n", name, console.Count(int(report.Keys), "key"), restoredRevision(report))
 	if options.World.Etcd != "" {
@@ -88,9 +88,9 @@ func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Option
 	}
 	progress := &stages{out: r.errs}
 	options.Restore = &up.Restore{
-		File: file, SkipHashCheck: report.Checksum != dbcheck.ChecksumValid, Record: r.record != "", Progress: progress.begin,
+		File: file, SkipHashCheck: report.Checksum != backup.ChecksumValid, Record: r.record != "", Progress: progress.begin,
 		ExportCertificates: r.impliesTLS(r.cmd.Flags()),
-		Accept:             func(imported *event.Event) error { return backupfile.CheckFit(name, imported, options.World.Size()) },
+		Accept:             func(imported *event.Event) error { return operate.CheckFit(name, imported, options.World.Size()) },
 	}
 	session, err := up.Start(ctx, lab, options)
 	progress.end()
@@ -103,16 +103,16 @@ func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Option
 	return session, nil
 }
 
-func isNoChecksum(w dbcheck.Finding) bool { return w.Kind == dbcheck.KindNoChecksum }
+func isNoChecksum(w backup.Finding) bool { return w.Kind == backup.KindNoChecksum }
 
 // restoreNotes lists what a restored cluster does that its user may not expect. A real one does the same.
-func (o *upOptions) restoreNotes(report *dbcheck.Report) (notes []string) {
+func (o *upOptions) restoreNotes(report *backup.Report) (notes []string) {
 	switch report.Checksum {
-	case dbcheck.ChecksumAbsent:
+	case backup.ChecksumAbsent:
 		notes = append(notes, "the file has no checksum, so a damaged value would go unnoticed")
-	case dbcheck.ChecksumUnusable:
+	case backup.ChecksumUnusable:
 		notes = append(notes, "the file's checksum is cut off or followed by other bytes, but the data is unchanged")
-	case dbcheck.ChecksumMismatch:
+	case backup.ChecksumMismatch:
 		notes = append(notes, "the file's checksum is wrong, so any key or value may be damaged")
 	}
 	if report.AuthEnabled {
@@ -137,7 +137,7 @@ func (o *upOptions) restoreNotes(report *dbcheck.Report) (notes []string) {
 }
 
 // restoredRevision is newer than the last record if a compaction has removed the latest deletions.
-func restoredRevision(report *dbcheck.Report) int64 {
+func restoredRevision(report *backup.Report) int64 {
 	return max(1, report.Revision, report.CompactedRevision)
 }
 

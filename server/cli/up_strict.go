@@ -1,4 +1,4 @@
-package upcmd
+package cli
 
 import (
 	"cmp"
@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"quorumlab/server/internal/up"
+	"quorumlab/server/operate/up"
 )
 
 // cleanupTime is how long the command of `up` may take to exit after its script has failed.

@@ -1,4 +1,4 @@
-package upcmd
+package cli
 
 import (
 	"errors"
@@ -7,19 +7,19 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/internal/dbcheck"
-	"quorumlab/server/internal/strict"
-	"quorumlab/server/internal/up"
+	"quorumlab/internal/backup"
+	"quorumlab/server/operate"
+	"quorumlab/server/operate/up"
 )
 
 // checkAllowed checks --allow, which also names the damage that a snapshot may have.
 func (o *upOptions) checkAllowed() error {
 	allowed := o.snapshot.Allowed
-	if err := strict.CheckAllowed(allowed, append(strict.Kinds(up.Warnings), dbcheck.DamageKinds...)); err != nil {
+	if err := operate.CheckAllowed(allowed, append(operate.StrictKinds(up.Warnings), backup.DamageKinds...)); err != nil {
 		return err
 	}
 	for _, kind := range allowed {
-		isDamage := slices.Contains(dbcheck.DamageKinds, kind)
+		isDamage := slices.Contains(backup.DamageKinds, kind)
 		if isDamage && o.snapshot.file == "" {
 			return fmt.Errorf("--allow %s requires --snapshot", kind)
 		} else if !isDamage && !o.strict {

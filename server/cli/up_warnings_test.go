@@ -1,17 +1,16 @@
-package upcmd
+package cli
 
 import (
 	"io"
 	"testing"
 
-	"quorumlab/server/internal/backupfile"
-	"quorumlab/server/internal/strict"
-	"quorumlab/server/internal/up"
+	"quorumlab/server/operate"
+	"quorumlab/server/operate/up"
 )
 
 func TestAWarningFailsTheRunUnlessItIsAccepted(t *testing.T) {
-	for _, kind := range strict.Kinds(up.Warnings) {
-		allowing := upSnapshot{Options: backupfile.Options{Allowed: []string{kind}}}
+	for _, kind := range operate.StrictKinds(up.Warnings) {
+		allowing := upSnapshot{BackupOptions: operate.BackupOptions{Allowed: []string{kind}}}
 		for name, c := range map[string]struct {
 			options     upOptions
 			interactive bool

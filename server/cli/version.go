@@ -1,5 +1,4 @@
-// Package versioncmd is `quorumlab version`.
-package versioncmd
+package cli
 
 import (
 	"fmt"
@@ -9,14 +8,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/server/site/course"
 )
 
 // Packaged is what `make release` records in a binary. Both fields are empty in other builds.
 type Packaged struct{ Version, Commit string }
 
-func Command(source *labsource.Source, built Packaged) *cobra.Command {
+func VersionCommand(source *course.LabSource, built Packaged) *cobra.Command {
 	return &cobra.Command{
 		Use:   "version",
 		Short: "Print the lab's SHA-256, the package version and the commit",
@@ -25,13 +23,13 @@ version, and the commit. The package version is the commit's time in UTC, unless
 the package was built with another name. A build with uncommitted changes adds
 "(modified)" to the commit.`,
 		Example: "  quorumlab version",
-		Args:    cli.NoArgs,
-		RunE:    func(cmd *cobra.Command, _ []string) error { return Print(cmd.OutOrStdout(), source, built) },
+		Args:    NoArgs,
+		RunE:    func(cmd *cobra.Command, _ []string) error { return PrintVersion(cmd.OutOrStdout(), source, built) },
 	}
 }
 
-// Print keeps the lab on the first line, where scripts expect it.
-func Print(w io.Writer, source *labsource.Source, built Packaged) error {
+// PrintVersion keeps the lab on the first line, where scripts expect it.
+func PrintVersion(w io.Writer, source *course.LabSource, built Packaged) error {
 	today, err := source.Current()
 	if err != nil {
 		return err

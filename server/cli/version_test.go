@@ -1,4 +1,4 @@
-package versioncmd
+package cli
 
 import (
 	"runtime/debug"

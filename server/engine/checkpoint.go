@@ -1,4 +1,4 @@
-package host
+package engine
 
 import (
 	"context"
@@ -10,7 +10,7 @@ import (
 	"github.com/tetratelabs/wazero/api"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/checkpoint"
+	"quorumlab/server/engine/checkpoint"
 )
 
 const pageBytes = 64 << 10

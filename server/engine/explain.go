@@ -1,15 +1,13 @@
-package console
+package engine
 
 import (
 	"errors"
 	"fmt"
-
-	"quorumlab/server/host"
 )
 
 // ExplainReplay adds the Go stack to a crash, which is what it is about.
 func ExplainReplay(file string, err error) error {
-	var crash *host.Crash
+	var crash *Crash
 	if errors.As(err, &crash) {
 		return fmt.Errorf("%s: the simulation crashed:\n%s", file, crash.Text)
 	}

@@ -1,4 +1,4 @@
-package judge
+package engine
 
 import (
 	"bytes"
@@ -6,7 +6,6 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
 )
 
 // Exercise is one that recordings may be about.
@@ -39,7 +38,7 @@ func Follow(spec *grader.Spec) *Follower { return &Follower{Report: grader.NewRe
 // See takes the next event's line. Lines that are not a grader's are not
 // decoded: that would cost more than running the world.
 func (f *Follower) See(line []byte) {
-	if !Is(line, kinds) {
+	if !IsEvent(line, kinds) {
 		return
 	}
 	e, err := event.Decode(line)
@@ -52,7 +51,7 @@ func (f *Follower) See(line []byte) {
 }
 
 // Verdict returns the grader's verdict on a run that ends here.
-func (f *Follower) Verdict(e *Exercise, run host.Result) *Verdict {
+func (f *Follower) Verdict(e *Exercise, run Result) *Verdict {
 	f.Report.End(int64(run.Ticks) * recording.TickMicros)
 	return &Verdict{
 		Verdict: f.Report.Verdict(), ExerciseSHA256: e.SHA256,
@@ -66,10 +65,10 @@ var Followed = []event.Type{
 	event.Check,
 }
 
-var kinds = Types(Followed...)
+var kinds = EventTypes(Followed...)
 
-// Types are types of events in the form that Is looks for.
-func Types(types ...event.Type) [][]byte {
+// EventTypes are types of events in the form that Is looks for.
+func EventTypes(types ...event.Type) [][]byte {
 	var all [][]byte
 	for _, t := range types {
 		all = append(all, []byte(`"type":"`+string(t)+`"`))
@@ -80,9 +79,9 @@ func Types(types ...event.Type) [][]byte {
 // typeWithin is how far into a line its type stands: after the time.
 const typeWithin = 64
 
-// Is says, without decoding it, whether a line is an event of one of these
+// IsEvent says, without decoding it, whether a line is an event of one of these
 // types. It may be wrong in saying yes, for an event that quotes another.
-func Is(line []byte, types [][]byte) bool {
+func IsEvent(line []byte, types [][]byte) bool {
 	head := line[:min(len(line), typeWithin)]
 	for _, t := range types {
 		if bytes.Contains(head, t) {

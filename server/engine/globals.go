@@ -1,12 +1,10 @@
-package host
+package engine
 
 import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
 	"slices"
-
-	"quorumlab/server/wasmfile"
 )
 
 const kindGlobal = 3
@@ -16,9 +14,9 @@ func globalName(index int) string { return fmt.Sprint("global", index) }
 // exportGlobals returns a module that exports its globals, which checkpoints need and Go's linker does not export.
 // The code stays the same. static/src/core/globals.ts does this for the other host.
 func exportGlobals(wasm []byte) []byte {
-	all, err := wasmfile.Sections(wasm)
-	globals := slices.IndexFunc(all, func(s wasmfile.Section) bool { return s.ID == wasmfile.Global })
-	exports := slices.IndexFunc(all, func(s wasmfile.Section) bool { return s.ID == wasmfile.Export })
+	all, err := Sections(wasm)
+	globals := slices.IndexFunc(all, func(s Section) bool { return s.ID == Global })
+	exports := slices.IndexFunc(all, func(s Section) bool { return s.ID == Export })
 	if err != nil || globals < 0 || exports < 0 || bytes.Contains(all[exports].Content, []byte(globalName(0))) {
 		return wasm // the compiler reports a module that is invalid
 	}
@@ -34,5 +32,5 @@ func exportGlobals(wasm []byte) []byte {
 		content = binary.AppendUvarint(content, i)
 	}
 	all[exports].Content = content
-	return wasmfile.Join(all...)
+	return JoinSections(all...)
 }

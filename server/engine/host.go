@@ -1,8 +1,4 @@
-// Package host runs lab.wasm in this process, by wazero: an instance of it is
-// one world with its own clock, its own chance and the events it emits.
-// static/src/core/host.ts is the same in TypeScript; for the same lab, seed
-// and inputs both give the same event hash.
-package host
+package engine
 
 import (
 	"context"
@@ -20,8 +16,7 @@ import (
 	"github.com/tetratelabs/wazero/experimental"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/internal/replayloop"
+	"quorumlab/server/engine/checkpoint"
 	"quorumlab/server/released"
 )
 
@@ -213,7 +208,7 @@ func (m *Module) Replay(ctx context.Context, rec *recording.Recording, opts Opti
 		return nil, err
 	}
 	defer run.Close()
-	if err := replayloop.Run(replayed{run}, rec, inputs, opts.Enough); err != nil {
+	if err := feedRecording(replayed{run}, rec, inputs, opts.Enough); err != nil {
 		return nil, err
 	}
 	return &Result{Lab: m.sha256, Ticks: run.Ticks(), Events: run.Events(), Hash: run.Hash()}, nil

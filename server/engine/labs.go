@@ -1,6 +1,4 @@
-// Package labs finds the lab that made a recording: today's, or that of an
-// earlier release. A lab is compiled when a recording first asks for it.
-package labs
+package engine
 
 import (
 	"context"
@@ -9,9 +7,11 @@ import (
 	"sync"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
 	"quorumlab/server/released"
 )
+
+// This file finds the lab that made a recording: today's, or that of an
+// earlier release. A lab is compiled when a recording first asks for it.
 
 // Lab is a lab that is not compiled yet.
 type Lab struct {
@@ -19,19 +19,19 @@ type Lab struct {
 	Wasm   func() ([]byte, error)
 }
 
-// Compiler turns the bytes of a lab.wasm into a module: [host.Compile], or
-// [host.CompileInterruptible].
-type Compiler func(ctx context.Context, wasm []byte, cacheDir string) (*host.Module, error)
+// Compiler turns the bytes of a lab.wasm into a module: [Compile], or
+// [CompileInterruptible].
+type Compiler func(ctx context.Context, wasm []byte, cacheDir string) (*Module, error)
 
-// Source looks up a lab that is not built into this program. It must be safe for concurrent use.
-type Source func(sha256 string) (lab Lab, found bool)
+// LabSource looks up a lab that is not built into this program. It must be safe for concurrent use.
+type LabSource func(sha256 string) (lab Lab, found bool)
 
 // Labs are today's lab and all released ones. Safe for concurrent use.
 type Labs struct {
 	today    Lab
 	compile  Compiler
 	cacheDir string
-	fallback Source
+	fallback LabSource
 
 	mu       sync.Mutex
 	compiled map[string]*compiled // by SHA-256
@@ -40,26 +40,26 @@ type Labs struct {
 // compiled is a lab that is being compiled, until done.
 type compiled struct {
 	done   chan struct{}
-	module *host.Module
+	module *Module
 	err    error
 }
 
-// New gives a today's lab its place beside those of earlier releases. Machine
+// NewLabs gives a today's lab its place beside those of earlier releases. Machine
 // code is kept in cacheDir.
-func New(today Lab, compile Compiler, cacheDir string) *Labs {
+func NewLabs(today Lab, compile Compiler, cacheDir string) *Labs {
 	return &Labs{today: today, compile: compile, cacheDir: cacheDir, compiled: map[string]*compiled{}}
 }
 
 // SetFallback adds a source of further labs. Call it before any other method.
-func (l *Labs) SetFallback(source Source) { l.fallback = source }
+func (l *Labs) SetFallback(source LabSource) { l.fallback = source }
 
-// Unknown says that nobody here has the lab that made a recording.
-type Unknown struct {
+// UnknownLab says that nobody here has the lab that made a recording.
+type UnknownLab struct {
 	Lab   string // its SHA-256
 	Today string
 }
 
-func (e *Unknown) Error() string {
+func (e *UnknownLab) Error() string {
 	var versions []string
 	for _, r := range released.All() {
 		if r.Lab.SHA256 != e.Today {
@@ -86,12 +86,12 @@ func (l *Labs) Find(sha256 string) (Lab, error) {
 			return lab, nil
 		}
 	}
-	return Lab{}, &Unknown{Lab: sha256, Today: l.today.SHA256}
+	return Lab{}, &UnknownLab{Lab: sha256, Today: l.today.SHA256}
 }
 
 // Module gives the lab of a SHA-256, compiled. It waits for that no longer than
 // ctx lasts; others that wait for the same lab are not disturbed.
-func (l *Labs) Module(ctx context.Context, sha256 string) (*host.Module, error) {
+func (l *Labs) Module(ctx context.Context, sha256 string) (*Module, error) {
 	lab, err := l.Find(sha256)
 	if err != nil {
 		return nil, err
@@ -115,7 +115,7 @@ func (l *Labs) Module(ctx context.Context, sha256 string) (*host.Module, error) 
 	}
 }
 
-func (l *Labs) make(ctx context.Context, lab Lab) (*host.Module, error) {
+func (l *Labs) make(ctx context.Context, lab Lab) (*Module, error) {
 	wasm, err := lab.Wasm()
 	if err != nil {
 		l.mu.Lock()
@@ -134,7 +134,7 @@ func (l *Labs) Ready(ctx context.Context, sha256 string) error {
 
 // Replay runs a whole recording by the lab that made it. Beside the errors of
 // [host.Module.Replay] there is *Unknown.
-func (l *Labs) Replay(ctx context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error) {
+func (l *Labs) Replay(ctx context.Context, rec *recording.Recording, opts Options) (*Result, error) {
 	module, err := l.Module(ctx, rec.Lab)
 	if err != nil {
 		return nil, err

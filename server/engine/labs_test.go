@@ -1,4 +1,4 @@
-package labs
+package engine
 
 import (
 	"bufio"
@@ -10,30 +10,29 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/test/rotation"
-	"quorumlab/internal/test/testlab"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
 	"quorumlab/server/released"
 )
 
 func TestGoldenRunsOfEveryRelease_slow(t *testing.T) {
 	only := "exercise"
-	if rotation.Round() > 0 || os.Getenv("HOST_CHANGED") != "" {
+	if simtest.Round() > 0 || os.Getenv("HOST_CHANGED") != "" {
 		only = ""
 	}
-	if rotation.Round() > 0 {
+	if simtest.Round() > 0 {
 		// Compiling every lab a second time is costly. Other tests always replay the oldest and the newest this way.
-		t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, host.Compile, only) })
+		t.Run("command line", func(t *testing.T) { replayGoldenRuns(t, Compile, only) })
 	}
-	t.Run("server", func(t *testing.T) { replayGoldenRuns(t, host.CompileInterruptible, only) })
+	t.Run("server", func(t *testing.T) { replayGoldenRuns(t, CompileInterruptible, only) })
 }
 
 // replayGoldenRuns replays each release's runs in its own lab, and expects the hashes that the release computed.
 // If only is not empty, it replays just the run with that name.
 func replayGoldenRuns(t *testing.T, compile Compiler, only string) {
 	t.Helper()
-	all := New(Lab{SHA256: strings.Repeat("0", 64)}, compile, testlab.CacheDir())
+	all := NewLabs(Lab{SHA256: strings.Repeat("0", 64)}, compile, built.CacheDir())
 	files, err := filepath.Glob("../released/*/" + released.RunsFile)
 	if err != nil || len(files) != len(released.All()) {
 		t.Fatalf("%d files of golden runs for %d releases: %v", len(files), len(released.All()), err)
@@ -49,7 +48,7 @@ func replayGoldenRuns(t *testing.T, compile Compiler, only string) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				got, err := all.Replay(t.Context(), rec, host.Options{})
+				got, err := all.Replay(t.Context(), rec, Options{})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -85,10 +84,10 @@ func readRuns(t *testing.T, file string) []released.Run {
 }
 
 func TestUnknownLabIsOneSentence(t *testing.T) {
-	all := New(Lab{SHA256: strings.Repeat("a", 64)}, host.Compile, "")
+	all := NewLabs(Lab{SHA256: strings.Repeat("a", 64)}, Compile, "")
 	rec := &recording.Recording{Format: 1, Lab: strings.Repeat("b", 64)}
-	_, err := all.Replay(t.Context(), rec, host.Options{})
-	var unknown *Unknown
+	_, err := all.Replay(t.Context(), rec, Options{})
+	var unknown *UnknownLab
 	if !errors.As(err, &unknown) || strings.Contains(err.Error(), "\n") {
 		t.Fatalf("got %v", err)
 	}

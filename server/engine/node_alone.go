@@ -1,36 +1,35 @@
-package nodehost
+package engine
 
 import (
 	"context"
 	"encoding/json"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
 )
 
 // maxBatchBytes bounds the inputs of one request, which the child holds in memory twice.
 const maxBatchBytes = 1 << 20
 
-// Alone is a simulation with a dedicated process, for a caller that decides on the inputs tick by tick.
-type Alone struct{ *run }
+// NodeAlone is a simulation with a dedicated process, for a caller that decides on the inputs tick by tick.
+type NodeAlone struct{ *run }
 
-// StartAlone boots the lab, cluster and seed of a recording, and ignores the rest of it.
-func StartAlone(ctx context.Context, config Config, of *recording.Recording, onEvent func([]byte)) (*Alone, error) {
-	engine, err := New(config)
+// StartNodeAlone boots the lab, cluster and seed of a recording, and ignores the rest of it.
+func StartNodeAlone(ctx context.Context, config NodeConfig, of *recording.Recording, onEvent func([]byte)) (*NodeAlone, error) {
+	engine, err := NewNode(config)
 	if err != nil {
 		return nil, err
 	}
 	engine.tiering = optimizeSooner
 	engine.Close() // so that it keeps no idle process
-	r, _, err := engine.resume(ctx, of, host.Options{OnEvent: onEvent})
+	r, _, err := engine.resume(ctx, of, Options{OnEvent: onEvent})
 	if err != nil {
 		return nil, err
 	}
-	return &Alone{r}, nil
+	return &NodeAlone{r}, nil
 }
 
 // Step is like calling Input for each input and then Tick, but usually takes only one round trip to the child.
-func (a *Alone) Step(inputs []json.RawMessage) error {
+func (a *NodeAlone) Step(inputs []json.RawMessage) error {
 	var batch []byte
 	for _, data := range inputs {
 		if len(batch) >= maxBatchBytes {
@@ -48,7 +47,7 @@ func (a *Alone) Step(inputs []json.RawMessage) error {
 }
 
 // Close stops the process.
-func (a *Alone) Close() error {
+func (a *NodeAlone) Close() error {
 	a.process.stop()
 	return nil
 }

@@ -1,4 +1,4 @@
-package nodehost
+package engine
 
 import (
 	"bytes"
@@ -14,13 +14,10 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine/checkpoint"
 	"quorumlab/server/released"
+	"quorumlab/server/verify"
 	"quorumlab/static/bundle"
 )
 
@@ -33,9 +30,9 @@ type leg struct {
 
 const legVariable = "CHECKPOINT_TEST_LEG"
 
-func currentLab(t *testing.T) labs.Lab {
+func currentLab(t *testing.T) Lab {
 	wasm := built.Read(t, "lab.wasm")
-	return labs.Lab{SHA256: fmt.Sprintf("%x", sha256.Sum256(wasm)), Wasm: func() ([]byte, error) { return wasm, nil }}
+	return Lab{SHA256: fmt.Sprintf("%x", sha256.Sum256(wasm)), Wasm: func() ([]byte, error) { return wasm, nil }}
 }
 
 // TestLeg runs in a child process. It restores a checkpoint, continues the run, saves it, and prints the event hash.
@@ -46,7 +43,7 @@ func TestLeg(t *testing.T) {
 	var l leg
 	must(0, json.NewDecoder(os.Stdin).Decode(&l))
 	dir := &checkpoint.Dir{Path: l.Dir, MaxBytes: 1 << 30, Warn: func(err error) { t.Error(err) }}
-	all, opts := labs.New(currentLab(t), host.Compile, testlab.CacheDir()), host.Options{Checkpoints: dir.For("test")}
+	all, opts := NewLabs(currentLab(t), Compile, built.CacheDir()), Options{Checkpoints: dir.For("test")}
 	var sim interface {
 		Ticks() int
 		Tick() error
@@ -57,8 +54,8 @@ func TestLeg(t *testing.T) {
 	var inputs []recording.Input
 	var err error
 	if l.Engine == "node" {
-		script := must(bundle.NodeScript("../../../static/src/node/engine.ts"))
-		node := must(New(Config{Script: script, Find: all.Find, MemoryBytes: memoryLimit, Processes: 1}))
+		script := must(bundle.NodeScript("../../static/src/node/engine.ts"))
+		node := must(NewNode(NodeConfig{Script: script, Find: all.Find, MemoryBytes: memoryLimit, Processes: 1}))
 		sim, inputs, err = node.resume(t.Context(), l.Recording, opts)
 	} else {
 		sim, inputs, err = must(all.Module(t.Context(), l.Recording.Lab)).Resume(t.Context(), l.Recording, opts)
@@ -105,13 +102,13 @@ func relay(t *testing.T, rec *recording.Recording, want string, seed uint64) {
 }
 
 func relayCurrent(t *testing.T, world recording.World, seed uint64) {
-	module := testlab.Module(t)
+	module := BuiltLab(t)
 	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: world, Seed: seed, Ticks: 2000}
 	for i, line := range []string{"echo $RANDOM é; date", "lab load --writes 50", "lab kill leader", "lab status"} {
 		text := must(json.Marshal(map[string]any{"type": "line", "session": 1, "text": line}))
 		rec.Inputs = append(rec.Inputs, recording.Input{Tick: 600 + 300*i, Data: text})
 	}
-	relay(t, rec, must(module.Replay(t.Context(), rec, host.Options{})).Hash, seed)
+	relay(t, rec, must(module.Replay(t.Context(), rec, Options{})).Hash, seed)
 }
 
 func TestRestoredRunsHaveTheSameEvents(t *testing.T) { relayCurrent(t, recording.World{Members: 3}, 1) }
@@ -121,7 +118,7 @@ func TestRestoredRunsHaveTheSameEvents_slow(t *testing.T) {
 	if !everyRelease() {
 		return
 	}
-	for i, file := range must(filepath.Glob("../../released/*/" + released.RunsFile)) {
+	for i, file := range must(filepath.Glob("../released/*/" + released.RunsFile)) {
 		for line := range bytes.Lines(must(os.ReadFile(file))) {
 			var golden released.Run
 			if must(0, json.Unmarshal(line, &golden)); golden.Name == "five-members" {
@@ -138,21 +135,21 @@ func TestReplaysDoNotDependOnCheckpoints_slow(t *testing.T) {
 	world := recording.World{Members: 3, Token: "idle"} // the probe's busy goroutines would only take time
 	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: world, Ticks: 2500}
 	rec.Inputs = []recording.Input{{Tick: 1200, Data: []byte(`{"type":"line","text":"grow 40"}`)}}
-	want := must(module.Replay(t.Context(), rec, host.Options{}))
-	for name, engine := range map[string]judge.Engine{"wazero": module, "node": node} {
+	want := must(module.Replay(t.Context(), rec, Options{}))
+	for name, engine := range map[string]verify.Engine{"wazero": module, "node": node} {
 		dir := &checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
-		budget := host.NewBudget(memoryLimit)
+		budget := NewBudget(memoryLimit)
 		check := func(situation string) {
 			events := 0
-			opts := host.Options{Checkpoints: dir.For("ana"), Memory: budget, OnEvent: func([]byte) { events++ }}
+			opts := Options{Checkpoints: dir.For("ana"), Memory: budget, OnEvent: func([]byte) { events++ }}
 			if got, err := engine.Replay(t.Context(), rec, opts); err != nil || *got != *want || events != want.Events {
 				t.Errorf("%s, %s: %+v with %d events (%v), want %+v", name, situation, got, events, err, want)
 			}
 		}
 		check("saving")
 		check("restoring")
-		small := host.Options{Checkpoints: dir.For("ana"), Memory: host.NewBudget(30 << 20)}
-		if _, err := engine.Replay(t.Context(), rec, small); !errors.Is(err, host.ErrMemory) {
+		small := Options{Checkpoints: dir.For("ana"), Memory: NewBudget(30 << 20)}
+		if _, err := engine.Replay(t.Context(), rec, small); !errors.Is(err, ErrMemory) {
 			t.Errorf("%s, restoring beyond the memory budget: %v", name, err)
 		}
 		files := must(filepath.Glob(filepath.Join(dir.Path, "*")))

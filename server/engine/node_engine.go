@@ -1,6 +1,4 @@
-// Package nodehost runs labs in Node.js, whose WebAssembly compiler produces faster code than wazero.
-// The child processes run static/src/node/engine.ts, which uses the same host as the browser.
-package nodehost
+package engine
 
 import (
 	"context"
@@ -9,23 +7,23 @@ import (
 	"sync"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/replayloop"
-	"quorumlab/server/labs"
 )
 
-// Config describes an [Engine].
-type Config struct {
+// The code in node*.go runs labs in Node.js, whose WebAssembly compiler produces faster code than wazero.
+// The child processes run static/src/node/engine.ts, which uses the same host as the browser.
+
+// NodeConfig describes an [Node].
+type NodeConfig struct {
 	Script      string // engine.ts, bundled
-	Find        func(sha256 string) (labs.Lab, error)
+	Find        func(sha256 string) (Lab, error)
 	MemoryBytes uint64 // the limit for each run; it replaces host.Options.MemoryLimitBytes
 	Processes   int    // idle processes are stopped to stay within this number
 }
 
-// Engine is a judge.Engine. Each run has a process to itself, so that it can be killed at its deadline.
+// Node is a judge.Engine. Each run has a process to itself, so that it can be killed at its deadline.
 // Processes are reused, because V8 takes seconds to optimize a lab. It is safe for concurrent use.
-type Engine struct {
-	config  Config
+type Node struct {
+	config  NodeConfig
 	node    string
 	tiering string // a flag of V8
 
@@ -35,17 +33,17 @@ type Engine struct {
 	closed bool
 }
 
-// New finds node on PATH and checks its version. It leaves no process running.
-func New(config Config) (*Engine, error) {
+// NewNode finds node on PATH and checks its version. It leaves no process running.
+func NewNode(config NodeConfig) (*Node, error) {
 	node, err := findNode()
 	if err != nil {
-		return nil, fmt.Errorf("install Node.js %d or later: %w", MinVersion, err)
+		return nil, fmt.Errorf("install Node.js %d or later: %w", MinNodeVersion, err)
 	}
-	return &Engine{config: config, node: node, tiering: optimizeHotCodeOnly}, nil
+	return &Node{config: config, node: node, tiering: optimizeHotCodeOnly}, nil
 }
 
 // Ready checks that Node.js can load a lab.
-func (e *Engine) Ready(ctx context.Context, lab string) error {
+func (e *Node) Ready(ctx context.Context, lab string) error {
 	p, err := e.acquire(ctx, lab)
 	if err == nil {
 		e.release(p)
@@ -54,7 +52,7 @@ func (e *Engine) Ready(ctx context.Context, lab string) error {
 }
 
 // Replay is like host.Module.Replay.
-func (e *Engine) Replay(ctx context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error) {
+func (e *Node) Replay(ctx context.Context, rec *recording.Recording, opts Options) (*Result, error) {
 	if err := rec.Check(); err != nil {
 		return nil, err
 	}
@@ -63,14 +61,14 @@ func (e *Engine) Replay(ctx context.Context, rec *recording.Recording, opts host
 		return nil, err
 	}
 	defer r.Close()
-	if err := replayloop.Run(r, rec, inputs, opts.Enough); err != nil {
+	if err := feedRecording(r, rec, inputs, opts.Enough); err != nil {
 		return nil, err
 	}
-	return &host.Result{Lab: rec.Lab, Ticks: r.Ticks(), Events: r.Events(), Hash: r.Hash()}, nil
+	return &Result{Lab: rec.Lab, Ticks: r.Ticks(), Events: r.Events(), Hash: r.Hash()}, nil
 }
 
 // Close stops the idle processes. The others stop when their runs end.
-func (e *Engine) Close() {
+func (e *Node) Close() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, p := range e.idle {
@@ -80,20 +78,20 @@ func (e *Engine) Close() {
 }
 
 // acquire returns a process that has loaded a lab. Release it after use.
-func (e *Engine) acquire(ctx context.Context, lab string) (*process, error) {
+func (e *Node) acquire(ctx context.Context, lab string) (*process, error) {
 	if p := e.reserve(lab); p != nil {
 		return p, nil
 	}
 	p, err := e.spawn(ctx, lab)
 	if err != nil {
 		e.release(nil)
-		return nil, fmt.Errorf("%w: %w", host.ErrEngine, err)
+		return nil, fmt.Errorf("%w: %w", ErrEngine, err)
 	}
 	return p, nil
 }
 
 // reserve takes an idle process of a lab, or makes room for a new one and returns nil.
-func (e *Engine) reserve(lab string) *process {
+func (e *Node) reserve(lab string) *process {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.busy++
@@ -110,7 +108,7 @@ func (e *Engine) reserve(lab string) *process {
 	return nil
 }
 
-func (e *Engine) release(p *process) {
+func (e *Node) release(p *process) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	e.busy--

@@ -1,4 +1,4 @@
-package nodehost
+package engine
 
 import (
 	"errors"
@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
 )
 
 func TestAMachineWithoutMemoryIsNotACrashOfTheRun_slow(t *testing.T) {
@@ -19,7 +18,7 @@ func TestAMachineWithoutMemoryIsNotACrashOfTheRun_slow(t *testing.T) {
 	node.node = limited
 	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), Ticks: 5}
 	rec.World.Members, rec.Inputs = 3, []recording.Input{{Data: []byte(`{"type":"line","text":"grow 100"}`)}}
-	if _, err := node.Replay(t.Context(), rec, host.Options{}); !errors.Is(err, host.ErrMemory) {
-		t.Errorf("got %v, want %v", err, host.ErrMemory)
+	if _, err := node.Replay(t.Context(), rec, Options{}); !errors.Is(err, ErrMemory) {
+		t.Errorf("got %v, want %v", err, ErrMemory)
 	}
 }

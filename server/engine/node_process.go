@@ -1,4 +1,4 @@
-package nodehost
+package engine
 
 import (
 	"bufio"
@@ -54,7 +54,7 @@ const (
 	optimizeSooner = "--wasm-tiering-budget=10000000"
 )
 
-func (e *Engine) spawn(ctx context.Context, sha256 string) (*process, error) {
+func (e *Node) spawn(ctx context.Context, sha256 string) (*process, error) {
 	lab, err := e.config.Find(sha256)
 	if err != nil {
 		return nil, err

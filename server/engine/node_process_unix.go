@@ -1,6 +1,6 @@
 //go:build unix && !linux
 
-package nodehost
+package engine
 
 import "syscall"
 

@@ -1,4 +1,4 @@
-package nodehost
+package engine
 
 import "syscall"
 

@@ -1,4 +1,4 @@
-package nodehost
+package engine
 
 import (
 	"bytes"
@@ -15,9 +15,7 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/play"
+	"quorumlab/server/engine/checkpoint"
 	"quorumlab/server/released"
 )
 
@@ -48,9 +46,9 @@ type (
 // run is a simulation in a child process. It implements play.Running, play.Advancer and replay.Simulation.
 type run struct {
 	ctx     context.Context
-	engine  *Engine
+	engine  *Node
 	process *process
-	opts    host.Options
+	opts    Options
 	last    reply // its MemoryBytes are charged to opts.Memory
 	hash    hash.Hash
 	events  int
@@ -59,8 +57,8 @@ type run struct {
 }
 
 // Begin lets a play.Player use a lab.
-func (e *Engine) Begin(ctx context.Context, lab string) play.Begin {
-	return func(options *play.Options, see func([]byte)) (play.Running, error) {
+func (e *Node) Begin(ctx context.Context, lab string) Begin {
+	return func(options *PlayOptions, see func([]byte)) (Running, error) {
 		opts := options.Host
 		opts.OnEvent, opts.Checkpoints = see, nil
 		r, _, err := e.resume(ctx, &recording.Recording{Lab: lab, World: options.World, Seed: options.Seed}, opts)
@@ -69,8 +67,8 @@ func (e *Engine) Begin(ctx context.Context, lab string) play.Begin {
 }
 
 // resume is like host.Module.Resume.
-func (e *Engine) resume(
-	ctx context.Context, rec *recording.Recording, opts host.Options,
+func (e *Node) resume(
+	ctx context.Context, rec *recording.Recording, opts Options,
 ) (*run, []recording.Input, error) {
 	r := &run{ctx: ctx, engine: e, opts: opts, hash: sha256.New(), log: opts.Checkpoints.NewLog(rec)}
 	start := func(state io.Reader) (err error) {
@@ -86,7 +84,7 @@ func (e *Engine) resume(
 	}
 	inputs, restored, err := r.log.Resume(rec, start, r.deliver)
 	if err != nil {
-		err = errors.Join(host.ErrEngine, err, r.Close())
+		err = errors.Join(ErrEngine, err, r.Close())
 	} else if !restored {
 		err = start(nil)
 	}
@@ -100,7 +98,7 @@ func (e *Engine) resume(
 func (r *run) simulate(req request) error {
 	r.lines.Reset()
 	err := r.call(req, &r.lines)
-	_, crashed := err.(*host.Crash)
+	_, crashed := err.(*Crash)
 	if err != nil && !crashed {
 		return err
 	}
@@ -116,11 +114,11 @@ func (r *run) simulate(req request) error {
 	return err
 }
 
-var newline = []byte("\n")
+var lineEnd = []byte("\n")
 
 func (r *run) deliver(line []byte) {
 	r.hash.Write(line)
-	r.hash.Write(newline)
+	r.hash.Write(lineEnd)
 	r.events++
 	if r.opts.OnEvent != nil {
 		r.opts.OnEvent(line)
@@ -136,7 +134,7 @@ func (r *run) call(req request, out io.Writer) error {
 	ctx := r.ctx
 	if !r.opts.Deadline.IsZero() {
 		var cancel func()
-		ctx, cancel = context.WithDeadlineCause(ctx, r.opts.Deadline, host.ErrDeadline)
+		ctx, cancel = context.WithDeadlineCause(ctx, r.opts.Deadline, ErrDeadline)
 		defer cancel()
 	}
 	got, err := r.process.exchange(ctx, append(message, req.inputs...), req.state, out)
@@ -144,15 +142,15 @@ func (r *run) call(req request, out io.Writer) error {
 	case ctx.Err() != nil:
 		return context.Cause(ctx)
 	case err != nil:
-		return fmt.Errorf("%w: %w", host.ErrEngine, err)
+		return fmt.Errorf("%w: %w", ErrEngine, err)
 	case starved(got, r.engine.config.MemoryBytes):
-		return host.ErrMemory
+		return ErrMemory
 	case got.Crash != "":
-		return &host.Crash{Text: got.Crash}
+		return &Crash{Text: got.Crash}
 	case got.Refused != "":
-		return &host.Refused{Text: got.Refused}
+		return &Refused{Text: got.Refused}
 	case !r.opts.Memory.Take(got.MemoryBytes - r.last.MemoryBytes):
-		return host.ErrMemory
+		return ErrMemory
 	}
 	r.last = got
 	return nil
@@ -177,8 +175,8 @@ func (r *run) appendInput(inputs []byte, data json.RawMessage) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("input: %w", err)
 	}
-	if len(text) > host.MaxInputBytes {
-		return nil, fmt.Errorf("input: %d bytes of JSON exceed the limit of %d", len(text), host.MaxInputBytes)
+	if len(text) > MaxInputBytes {
+		return nil, fmt.Errorf("input: %d bytes of JSON exceed the limit of %d", len(text), MaxInputBytes)
 	}
 	r.log.Input(r.Ticks(), text)
 	return append(append(inputs, '\n'), text...), nil

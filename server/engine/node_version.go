@@ -1,4 +1,4 @@
-package nodehost
+package engine
 
 import (
 	"context"
@@ -7,14 +7,14 @@ import (
 	"time"
 )
 
-// MinVersion is the oldest major version of Node.js that runs labs. No test shows that an older one produces the same
+// MinNodeVersion is the oldest major version of Node.js that runs labs. No test shows that an older one produces the same
 // events or enforces the memory limit. It equals "engines" in static/package.json.
-const MinVersion = 26
+const MinNodeVersion = 26
 
 // versionTimeout keeps a version manager that waits for a download from blocking the start of a server.
 const versionTimeout = 30 * time.Second
 
-// findNode returns the path of the node in PATH, unless that is older than [MinVersion].
+// findNode returns the path of the node in PATH, unless that is older than [MinNodeVersion].
 func findNode() (string, error) {
 	node, err := exec.LookPath("node")
 	if err != nil {
@@ -34,7 +34,7 @@ func findNode() (string, error) {
 	if _, err := fmt.Sscanf(string(output), "v%d.%d.%d", &major, &minor, &patch); err != nil {
 		return "", fmt.Errorf("%s --version printed %.40q", node, output)
 	}
-	if major < MinVersion {
+	if major < MinNodeVersion {
 		return "", fmt.Errorf("%s is v%d.%d.%d", node, major, minor, patch)
 	}
 	return node, nil

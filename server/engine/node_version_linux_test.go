@@ -1,4 +1,4 @@
-package nodehost
+package engine
 
 import (
 	"encoding/json"
@@ -26,7 +26,7 @@ func TestNewChecksTheVersionOfNode(t *testing.T) {
 	} {
 		must(0, os.WriteFile(node, []byte("#!/bin/sh\n"+script+"\n"), 0o700))
 		var got string
-		if _, err := New(Config{}); err != nil {
+		if _, err := NewNode(NodeConfig{}); err != nil {
 			got = err.Error()
 		}
 		if got != want {
@@ -38,8 +38,8 @@ func TestNewChecksTheVersionOfNode(t *testing.T) {
 // The tests run on the Node.js that the build requires, so the server must not accept an older one.
 func TestMinVersionIsThatOfTheBuild(t *testing.T) {
 	var manifest struct{ Engines struct{ Node string } }
-	must(0, json.Unmarshal(must(os.ReadFile("../../../static/package.json")), &manifest))
-	if want := fmt.Sprint(">=", MinVersion); manifest.Engines.Node != want {
+	must(0, json.Unmarshal(must(os.ReadFile("../../static/package.json")), &manifest))
+	if want := fmt.Sprint(">=", MinNodeVersion); manifest.Engines.Node != want {
 		t.Errorf("static/package.json requires Node.js %s, want %s", manifest.Engines.Node, want)
 	}
 }

@@ -1,7 +1,4 @@
-// Package play drives a world without a browser: it types lines at the shell,
-// waits for each command to end in virtual time, and keeps the recording. It
-// is under `quorumlab play`, `exercise check` and the tests of lessons.
-package play
+package engine
 
 import (
 	"bytes"
@@ -14,13 +11,15 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/judge"
 )
 
-// session is the shell that lines are typed at: the one every world begins
+// The code in play*.go drives a world without a browser: it types lines at the shell,
+// waits for each command to end in virtual time, and keeps the recording. It
+// is under `quorumlab play`, `exercise check` and the tests of lessons.
+
+// PlayerSession is the shell that lines are typed at: the one every world begins
 // with.
-const session = 1
+const PlayerSession = 1
 
 // bootTicks is how long a world may take to be ready: two minutes, since a node counts as lost after one.
 const bootTicks = 12_000
@@ -40,13 +39,13 @@ type Command struct {
 	Exit   int    `json:"exit"`
 }
 
-// Options say what to boot and who is told.
-type Options struct {
+// PlayOptions say what to boot and who is told.
+type PlayOptions struct {
 	World    recording.World
 	Seed     uint64
-	Exercise *judge.Exercise // nil: none
-	Snapshot []byte          // a file to import; the run then uses no checkpoints
-	Host     host.Options    // its OnEvent is called before what follows
+	Exercise *Exercise // nil: none
+	Snapshot []byte    // a file to import; the run then uses no checkpoints
+	Host     Options   // its OnEvent is called before what follows
 
 	// Patience is how much virtual time one line may take; zero is ten
 	// minutes.
@@ -64,10 +63,10 @@ type Options struct {
 // Player is one world with somebody typing. For one goroutine at a time.
 type Player struct {
 	run      Running
-	options  Options
+	options  PlayOptions
 	rec      recording.Recording
 	commands map[int]*open
-	follower *judge.Follower // nil without an exercise
+	follower *Follower // nil without an exercise
 	ready    bool
 	checked  bool   // the grader has given its last answer to a check
 	prompt   string // shown and not yet answered; empty while a command runs
@@ -107,13 +106,13 @@ type Advancer interface {
 }
 
 // Begin begins the world of the options, whose events go to see.
-type Begin func(options *Options, see func(line []byte)) (Running, error)
+type Begin func(options *PlayOptions, see func(line []byte)) (Running, error)
 
-// Start boots a world and waits until it is ready and shows its prompt. The
+// StartPlayer boots a world and waits until it is ready and shows its prompt. The
 // error is that of host.Module.Start and host.Run.Tick.
 //
 // With options.Host.Checkpoints, it saves the world at that prompt, and later starts from there.
-func Start(ctx context.Context, module *host.Module, options Options) (*Player, error) {
+func StartPlayer(ctx context.Context, module *Module, options PlayOptions) (*Player, error) {
 	p, err := newPlayer(module.SHA256(), options)
 	if err != nil {
 		return nil, err
@@ -135,17 +134,17 @@ func Start(ctx context.Context, module *host.Module, options Options) (*Player, 
 	return p, err
 }
 
-// Within begins worlds in a module.
-func Within(ctx context.Context, module *host.Module) Begin {
-	return func(options *Options, see func(line []byte)) (Running, error) {
+// PlayWithin begins worlds in a module.
+func PlayWithin(ctx context.Context, module *Module) Begin {
+	return func(options *PlayOptions, see func(line []byte)) (Running, error) {
 		hostOptions := options.Host
 		hostOptions.OnEvent = see
 		return module.Start(ctx, options.World, options.Seed, hostOptions)
 	}
 }
 
-// StartIn is Start for a world of any kind, whose lab has this hash.
-func StartIn(lab string, begin Begin, options Options) (*Player, error) {
+// StartPlayerIn is Start for a world of any kind, whose lab has this hash.
+func StartPlayerIn(lab string, begin Begin, options PlayOptions) (*Player, error) {
 	p, err := newPlayer(lab, options)
 	if err != nil {
 		return nil, err
@@ -157,7 +156,7 @@ func StartIn(lab string, begin Begin, options Options) (*Player, error) {
 }
 
 // newPlayer returns a player without a run. Its recording already has the input that loads the exercise.
-func newPlayer(lab string, options Options) (*Player, error) {
+func newPlayer(lab string, options PlayOptions) (*Player, error) {
 	options.Patience = cmp.Or(options.Patience, patience)
 	p := &Player{options: options, commands: map[int]*open{}}
 	p.rec = recording.Recording{
@@ -169,7 +168,7 @@ func newPlayer(lab string, options Options) (*Player, error) {
 		return p, nil
 	}
 	text, err := json.Marshal(exerciseInput(e, options.OnScript != nil))
-	p.follower, p.rec.Exercise = judge.Follow(e.Spec), &recording.Exercise{ID: e.Spec.ID, SHA256: e.SHA256}
+	p.follower, p.rec.Exercise = Follow(e.Spec), &recording.Exercise{ID: e.Spec.ID, SHA256: e.SHA256}
 	p.rec.Inputs = append(p.rec.Inputs, recording.Input{Data: text})
 	return p, err
 }
@@ -184,7 +183,7 @@ func (p *Player) boot(inputs []recording.Input) error {
 	return p.until(bootTicks, func() bool { return p.ready && p.prompt != "" }, errLate)
 }
 
-func exerciseInput(e *judge.Exercise, trace bool) map[string]any {
+func exerciseInput(e *Exercise, trace bool) map[string]any {
 	input := map[string]any{"type": "exercise", "id": e.Spec.ID, "sha256": e.SHA256, "spec": json.RawMessage(e.JSON)}
 	if trace {
 		input["trace"] = true
@@ -232,7 +231,7 @@ func (p *Player) input(value any) error {
 
 func (p *Player) give(text json.RawMessage) error {
 	err := p.run.Input(text)
-	var refused *host.Refused
+	var refused *Refused
 	if errors.As(err, &refused) {
 		return nil // told by its event
 	}
@@ -243,7 +242,7 @@ func (p *Player) give(text json.RawMessage) error {
 // command that fails is no error; *Stuck is, and whatever ends the world.
 func (p *Player) Line(text string) error {
 	p.prompt = ""
-	if err := p.input(map[string]any{"type": "line", "session": session, "text": text}); err != nil {
+	if err := p.input(map[string]any{"type": "line", "session": PlayerSession, "text": text}); err != nil {
 		return err
 	}
 	return p.until(ticksOf(p.options.Patience), func() bool { return p.prompt != "" }, &Stuck{text, p.options.Patience})
@@ -251,12 +250,12 @@ func (p *Player) Line(text string) error {
 
 // Interrupt is Ctrl-C.
 func (p *Player) Interrupt() error {
-	return p.input(map[string]any{"type": "interrupt", "session": session})
+	return p.input(map[string]any{"type": "interrupt", "session": PlayerSession})
 }
 
 // Strict makes the shell emit strict events for the lines that follow.
 func (p *Player) Strict() error {
-	return p.input(map[string]any{"type": "strict", "session": session})
+	return p.input(map[string]any{"type": "strict", "session": PlayerSession})
 }
 
 // Wait lets virtual time pass until done, or for so long.
@@ -271,14 +270,14 @@ func (p *Player) Incomplete() bool { return p.prompt == continuation }
 func (p *Player) Prompt() string { return p.prompt }
 
 // Exercise is the one whose world this is, or nil.
-func (p *Player) Exercise() *judge.Exercise { return p.options.Exercise }
+func (p *Player) Exercise() *Exercise { return p.options.Exercise }
 
 // Decided says that the grader has given its verdict.
 func (p *Player) Decided() bool { return p.follower != nil && p.follower.Done }
 
 // Verdict is the grader's so far; for a world with an exercise.
-func (p *Player) Verdict() *judge.Verdict {
-	return p.follower.Verdict(p.options.Exercise, host.Result{
+func (p *Player) Verdict() *Verdict {
+	return p.follower.Verdict(p.options.Exercise, Result{
 		Lab: p.rec.Lab, Ticks: p.run.Ticks(), Events: p.run.Events(), Hash: p.run.Hash(),
 	})
 }

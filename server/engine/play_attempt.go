@@ -1,4 +1,4 @@
-package play
+package engine
 
 import (
 	"context"
@@ -8,15 +8,13 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine/checkpoint"
 )
 
 // Attempt is a script to be typed into a fresh world of an exercise, line by
 // line.
 type Attempt struct {
-	Exercise judge.Exercise
+	Exercise Exercise
 	Seed     uint64
 	Script   string
 	Patience time.Duration // virtual: how long a line may take; zero is ten minutes
@@ -97,7 +95,7 @@ func (a *Attempt) lines() []string {
 
 // Outcome is what came of an attempt whose lines have all ended.
 type Outcome struct {
-	Verdict    *judge.Verdict
+	Verdict    *Verdict
 	Incomplete bool // the shell waits for the rest of a command
 }
 
@@ -109,13 +107,13 @@ type Executor interface {
 }
 
 // Here is the Executor of this process: wazero.
-type Here struct{ Module *host.Module }
+type Here struct{ Module *Module }
 
 // Play implements Executor.
 func (h Here) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
-	player, err := Start(ctx, h.Module, Options{
+	player, err := StartPlayer(ctx, h.Module, PlayOptions{
 		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: &a.Exercise, Patience: a.Patience,
-		OnScript: a.OnScript, OnCommand: a.OnCommand, Host: host.Options{Checkpoints: a.Checkpoints},
+		OnScript: a.OnScript, OnCommand: a.OnCommand, Host: Options{Checkpoints: a.Checkpoints},
 	})
 	if player != nil {
 		defer player.Close()

@@ -1,4 +1,4 @@
-package play
+package engine
 
 import (
 	"context"
@@ -13,14 +13,11 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/built"
-	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine/checkpoint"
 	"quorumlab/static/bundle"
 )
 
@@ -47,7 +44,7 @@ func node(t *testing.T, lab string) *Processes {
 // TestNodePlaysAsWazeroDoes_slow: the same attempt has the same events under both,
 // so the same verdict, to the hash.
 func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
-	here, v8 := Here{testlab.Module(t)}, node(t, built.Path(t, "lab.wasm"))
+	here, v8 := Here{BuiltLab(t)}, node(t, built.Path(t, "lab.wasm"))
 	for _, test := range []struct {
 		exercise, script string
 		seed             uint64
@@ -73,7 +70,7 @@ func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
 }
 
 func TestAttemptsShareTheirStartup_slow(t *testing.T) {
-	here, dir := Here{testlab.Module(t)}, checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
+	here, dir := Here{BuiltLab(t)}, checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
 	var saved os.FileInfo
 	for _, script := range []string{"solution.sh", "wrong/kill-a-follower.sh"} {
 		a := attemptAt(t, "kill-the-leader", script, 1)
@@ -108,7 +105,7 @@ func attemptAt(t *testing.T, id, script string, seed uint64) *Attempt {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := &Attempt{Exercise: judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: seed, Grace: 30 * time.Second}
+	a := &Attempt{Exercise: Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, Seed: seed, Grace: 30 * time.Second}
 	if script != "" {
 		text, err := os.ReadFile(filepath.Join("../../exercises", id, script))
 		if err != nil {
@@ -123,7 +120,7 @@ func attemptAt(t *testing.T, id, script string, seed uint64) *Attempt {
 // both. The world is the probe, which crashes when it is told to.
 func TestNodeEndsAsWazeroDoes_slow(t *testing.T) {
 	lab, wasm := built.Path(t, "probe.wasm"), built.Read(t, "probe.wasm")
-	m, err := host.Compile(t.Context(), wasm, "")
+	m, err := Compile(t.Context(), wasm, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,7 +134,7 @@ func TestNodeEndsAsWazeroDoes_slow(t *testing.T) {
 		{"an exit", "prompt", "exit 3\n", "the simulation crashed: last words"},
 	} {
 		spec := &grader.Spec{ID: "probe", World: recording.World{Members: 1, Token: test.token}}
-		a := &Attempt{Exercise: judge.Exercise{JSON: []byte("{}"), Spec: spec}, Seed: 1, Script: test.script, Patience: time.Second}
+		a := &Attempt{Exercise: Exercise{JSON: []byte("{}"), Spec: spec}, Seed: 1, Script: test.script, Patience: time.Second}
 		_, err := here.Play(t.Context(), a)
 		if err == nil || !strings.HasPrefix(err.Error(), test.want) {
 			t.Errorf("%s: %v", test.name, err)
@@ -177,7 +174,7 @@ func TestAPlayerThatCrashesFailsTheAttempt(t *testing.T) {
 			}
 			defer p.Close()
 			for i, want := range test.want {
-				got, err := p.Play(t.Context(), &Attempt{Exercise: judge.Exercise{JSON: []byte("{}"), Spec: &grader.Spec{}}})
+				got, err := p.Play(t.Context(), &Attempt{Exercise: Exercise{JSON: []byte("{}"), Spec: &grader.Spec{}}})
 				var lost *Lost
 				switch {
 				case want == "" && (err != nil || got.Verdict.Ticks != 5 || got.Verdict.Events != 7 || got.Verdict.Lab != "L"):
@@ -200,7 +197,7 @@ func TestTheContextOfAnAttemptEndsOnlyThatAttempt(t *testing.T) {
 	play := func(script string, timeout time.Duration) error {
 		ctx, cancel := context.WithTimeout(t.Context(), timeout)
 		defer cancel()
-		_, err := p.Play(ctx, &Attempt{Script: script, Exercise: judge.Exercise{JSON: []byte("{}"), Spec: &grader.Spec{}}})
+		_, err := p.Play(ctx, &Attempt{Script: script, Exercise: Exercise{JSON: []byte("{}"), Spec: &grader.Spec{}}})
 		return err
 	}
 	for i := range 20 { // the second attempt starts a process, which later ones use
@@ -224,9 +221,9 @@ func TestASealedAttemptEndsWithAVerdict_slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	sum := sha256.Sum256(text)
-	task := judge.Exercise{SHA256: hex.EncodeToString(sum[:]), JSON: text, Spec: spec}
+	task := Exercise{SHA256: hex.EncodeToString(sum[:]), JSON: text, Spec: spec}
 	a := &Attempt{Exercise: task, Seed: 1, Script: e.Solution}
-	want, err := Here{Module: testlab.Module(t)}.Play(t.Context(), a)
+	want, err := Here{Module: BuiltLab(t)}.Play(t.Context(), a)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package play
+package engine
 
 import (
 	"crypto/sha256"
@@ -8,12 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/test/testlab"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/judge"
 )
 
 // BenchmarkChecks reports the cost of check scripts, default rules and the final check, as the ratio of the
@@ -26,7 +23,7 @@ func BenchmarkChecks(b *testing.B) {
 	checked := slices.DeleteFunc(slices.Clone(all), func(e *exercises.Exercise) bool {
 		return e.Spec.IsProgram() || !slices.ContainsFunc(e.Spec.Steps, func(s grader.Step) bool { return s.Script != "" })
 	})
-	lab := testlab.Module(b)
+	lab := BuiltLab(b)
 	var with, without time.Duration
 	for b.Loop() {
 		for group := range slices.Chunk(checked, 4) {
@@ -40,8 +37,8 @@ func BenchmarkChecks(b *testing.B) {
 
 // playBoth times the solution with checks and without. The two alternate line by line, so that a change in the
 // machine's speed affects both.
-func playBoth(b *testing.B, lab *host.Module, e *exercises.Exercise) (elapsed [2]time.Duration) {
-	graded := [2]*judge.Exercise{{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, withoutChecks(b, e)}
+func playBoth(b *testing.B, lab *Module, e *exercises.Exercise) (elapsed [2]time.Duration) {
+	graded := [2]*Exercise{{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}, withoutChecks(b, e)}
 	var players [2]*Player
 	both := func(action func(i int) error) {
 		for i := range players {
@@ -53,7 +50,7 @@ func playBoth(b *testing.B, lab *host.Module, e *exercises.Exercise) (elapsed [2
 		}
 	}
 	both(func(i int) (err error) {
-		players[i], err = Start(b.Context(), lab, Options{World: e.Spec.World, Seed: 1, Exercise: graded[i]})
+		players[i], err = StartPlayer(b.Context(), lab, PlayOptions{World: e.Spec.World, Seed: 1, Exercise: graded[i]})
 		return err
 	})
 	for _, line := range (&Attempt{Script: e.Solution}).lines() {
@@ -73,7 +70,7 @@ func playBoth(b *testing.B, lab *host.Module, e *exercises.Exercise) (elapsed [2
 }
 
 // withoutChecks returns e as an unversioned exercise that has only its conditions.
-func withoutChecks(b *testing.B, e *exercises.Exercise) *judge.Exercise {
+func withoutChecks(b *testing.B, e *exercises.Exercise) *Exercise {
 	spec := e.Spec
 	spec.Version, spec.Start, spec.Fault, spec.Allow = 0, spec.Start+"\n"+spec.Fault, "", grader.Allow{}
 	spec.Steps = slices.Clone(spec.Steps)
@@ -91,5 +88,5 @@ func withoutChecks(b *testing.B, e *exercises.Exercise) *judge.Exercise {
 	if err != nil {
 		b.Fatal(err)
 	}
-	return &judge.Exercise{SHA256: fmt.Sprintf("%x", sha256.Sum256(compiled)), JSON: compiled, Spec: &spec}
+	return &Exercise{SHA256: fmt.Sprintf("%x", sha256.Sum256(compiled)), JSON: compiled, Spec: &spec}
 }

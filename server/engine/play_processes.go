@@ -1,4 +1,4 @@
-package play
+package engine
 
 import (
 	"bufio"
@@ -13,8 +13,6 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/judge"
 )
 
 // Processes is an Executor of other processes, such as Node with
@@ -24,8 +22,8 @@ import (
 type Processes struct {
 	lifetime context.Context // of the processes, which outlive the attempt that starts them
 	command  []string
-	lab      string        // hex SHA-256 of the lab.wasm that they play
-	turns    chan *process // nil: to be started
+	lab      string              // hex SHA-256 of the lab.wasm that they play
+	turns    chan *playerProcess // nil: to be started
 	native   bool
 }
 
@@ -41,7 +39,7 @@ func (e *Lost) Error() string {
 // is none is told of here; the others when they have something to do. All end
 // with ctx, or when closed.
 func StartProcesses(ctx context.Context, command []string, lab string, n int) (*Processes, error) {
-	p := &Processes{lifetime: ctx, command: command, lab: lab, turns: make(chan *process, n)}
+	p := &Processes{lifetime: ctx, command: command, lab: lab, turns: make(chan *playerProcess, n)}
 	first, err := p.start(ctx)
 	if err != nil {
 		return nil, err
@@ -69,7 +67,7 @@ func (p *Processes) Close() {
 // Play implements Executor.
 func (p *Processes) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
 	running := <-p.turns
-	var got answer
+	var got playerAnswer
 	err := errRetired
 	if running != nil {
 		err = running.ask(ctx, jobOf(a), &got)
@@ -112,13 +110,13 @@ func jobOf(a *Attempt) *job {
 		World: a.Exercise.Spec.World, Seed: a.Seed, Exercise: exerciseInput(&a.Exercise, a.OnScript != nil), Lines: a.lines(),
 		BootTicks: bootTicks, LineTicks: ticksOf(cmp.Or(a.Patience, patience)), GraceTicks: ticksOf(a.Grace),
 		CheckTicks: checkTicks(a.Exercise.Spec), EndTicks: endTicks(a.Exercise.Spec),
-		Keep: append([]event.Type{event.Script}, judge.Followed...),
+		Keep: append([]event.Type{event.Script}, Followed...),
 	}
 }
 
-// answer is what comes back: Answer there.
-type answer struct {
-	host.Result
+// playerAnswer is what comes back: Answer there.
+type playerAnswer struct {
+	Result
 	Kept       []string `json:"kept"`
 	Incomplete bool     `json:"incomplete"`
 	End        struct {
@@ -129,7 +127,7 @@ type answer struct {
 	} `json:"end"`
 }
 
-func (got *answer) outcome(a *Attempt, lab string) (*Outcome, error) {
+func (got *playerAnswer) outcome(a *Attempt, lab string) (*Outcome, error) {
 	for _, line := range got.Kept {
 		if e, err := event.Decode([]byte(line)); err == nil && e.Type == event.Script && a.OnScript != nil {
 			a.OnScript(&e)
@@ -141,11 +139,11 @@ func (got *answer) outcome(a *Attempt, lab string) (*Outcome, error) {
 	case end.Stuck != nil:
 		return nil, &Stuck{a.lines()[*end.Stuck], cmp.Or(a.Patience, patience)}
 	case end.Refused != "":
-		return nil, &host.Refused{Text: end.Refused}
+		return nil, &Refused{Text: end.Refused}
 	case end.Crash != "":
-		return nil, &host.Crash{Text: end.Crash}
+		return nil, &Crash{Text: end.Crash}
 	}
-	follower := judge.Follow(a.Exercise.Spec)
+	follower := Follow(a.Exercise.Spec)
 	for _, line := range got.Kept {
 		follower.See([]byte(line))
 	}
@@ -153,8 +151,8 @@ func (got *answer) outcome(a *Attempt, lab string) (*Outcome, error) {
 	return &Outcome{Verdict: follower.Verdict(&a.Exercise, got.Result), Incomplete: got.Incomplete}, nil
 }
 
-// process is one that runs.
-type process struct {
+// playerProcess is one that runs.
+type playerProcess struct {
 	cmd   *exec.Cmd
 	in    io.WriteCloser
 	out   *bufio.Reader
@@ -165,8 +163,8 @@ type process struct {
 }
 
 // start runs the command and lets it say which lab it plays. ctx limits only the wait for that.
-func (p *Processes) start(ctx context.Context) (*process, error) {
-	running := &process{cmd: exec.CommandContext(p.lifetime, p.command[0], p.command[1:]...)}
+func (p *Processes) start(ctx context.Context) (*playerProcess, error) {
+	running := &playerProcess{cmd: exec.CommandContext(p.lifetime, p.command[0], p.command[1:]...)}
 	in, err := running.cmd.StdinPipe()
 	if err != nil {
 		return nil, err
@@ -195,7 +193,7 @@ func (p *Processes) start(ctx context.Context) (*process, error) {
 
 // ask gives a process a job and waits for its answer; an error means that it
 // has ended.
-func (p *process) ask(ctx context.Context, question *job, got *answer) error {
+func (p *playerProcess) ask(ctx context.Context, question *job, got *playerAnswer) error {
 	text, err := json.Marshal(question)
 	if err != nil {
 		return err
@@ -211,7 +209,7 @@ func (p *process) ask(ctx context.Context, question *job, got *answer) error {
 }
 
 // read takes one line of JSON; after an error the process has ended.
-func (p *process) read(ctx context.Context, into any) error {
+func (p *playerProcess) read(ctx context.Context, into any) error {
 	spare := context.AfterFunc(ctx, func() { _ = p.cmd.Process.Kill() }) // it may have exited already
 	line, err := p.out.ReadBytes('\n')
 	if !spare() {
@@ -229,7 +227,7 @@ func (p *process) read(ctx context.Context, into any) error {
 
 // ended ends a process that is of no use any more and says why: by what it
 // wrote last, if it wrote anything.
-func (p *process) ended(why error) error {
+func (p *playerProcess) ended(why error) error {
 	status := p.end()
 	if status == nil && p.answered {
 		return errRetired
@@ -243,7 +241,7 @@ func (p *process) ended(why error) error {
 	return fmt.Errorf("the player exited without a response: %w", why)
 }
 
-func (p *process) end() error {
+func (p *playerProcess) end() error {
 	_ = p.in.Close() // what it was asked has been answered, or never will be
 	_, _ = io.Copy(io.Discard, p.out)
 	return p.cmd.Wait()

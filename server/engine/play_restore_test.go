@@ -1,32 +1,30 @@
-package play_test
+package engine_test
 
 import (
 	"fmt"
 	"testing"
 
-	"quorumlab/internal/test/testlab"
 	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // BenchmarkRestore does what `play --snapshot` does to open a file, restore three members and list some keys. Run it
 // with -benchtime 1x.
 func BenchmarkRestore(b *testing.B) {
-	module := testlab.Module(b)
+	module := engine.BuiltLab(b)
 	for _, keys := range []int{70_000, 140_000, 700_000} {
 		b.Run(fmt.Sprint(keys, "keys"), func(b *testing.B) {
-			options := play.Options{
+			options := engine.PlayOptions{
 				World: recording.World{Members: 3}, Seed: 1, Snapshot: testsnapshot.Shape{Keys: keys, ValueBytes: 100}.File(),
-				OnCommand: func(c play.Command) {
+				OnCommand: func(c engine.Command) {
 					if c.Exit != 0 {
 						b.Errorf("%s: %s", c.Cmd, c.Stderr)
 					}
 				},
 			}
 			for b.Loop() {
-				player, err := play.Start(b.Context(), module, options)
+				player, err := engine.StartPlayer(b.Context(), module, options)
 				if err != nil {
 					b.Fatal(err)
 				}
@@ -36,7 +34,7 @@ func BenchmarkRestore(b *testing.B) {
 						b.Fatal(err)
 					}
 				}
-				b.ReportMetric(float64(player.Run().(*host.Run).MemoryBytes()>>20), "MiB")
+				b.ReportMetric(float64(player.Run().(*engine.Run).MemoryBytes()>>20), "MiB")
 				player.Close()
 			}
 		})

@@ -1,12 +1,9 @@
-package play
+package engine
 
-import (
-	"quorumlab/lab/event"
-	"quorumlab/server/judge"
-)
+import "quorumlab/lab/event"
 
-// kinds are the events that a player has to see. The others are most of all.
-var kinds = judge.Types(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error,
+// playerEvents are the events that a player has to see. The others are most of all.
+var playerEvents = EventTypes(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error,
 	event.Check, event.Incident, event.Script)
 
 // see takes one event's line.
@@ -17,7 +14,7 @@ func (p *Player) see(line []byte) {
 	if p.follower != nil {
 		p.follower.See(line)
 	}
-	if !judge.Is(line, kinds) {
+	if !IsEvent(line, playerEvents) {
 		return
 	}
 	if e, err := event.Decode(line); err == nil {
@@ -47,7 +44,7 @@ func (p *Player) take(e *event.Event) {
 			p.options.OnError(e.Text)
 		}
 	}
-	if e.Session != session {
+	if e.Session != PlayerSession {
 		return
 	}
 	switch e.Type {

@@ -1,4 +1,4 @@
-package host
+package engine
 
 // splitMix64 is the world's only source of chance (Steele, Lea and Flood 2014,
 // the finaliser of Stafford's mix 13). wasm/testdata/random.json holds vectors

@@ -1,6 +1,6 @@
 //go:build !unix
 
-package host
+package engine
 
 // region is memory of Go's own heap.
 type region struct{ all []byte }

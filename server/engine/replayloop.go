@@ -1,5 +1,4 @@
-// Package replayloop feeds a recording to a simulation in any engine, and decides when to save a checkpoint.
-package replayloop
+package engine
 
 import (
 	"encoding/json"
@@ -7,8 +6,10 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// Simulation is a run that has booted or been restored.
-type Simulation interface {
+// This file feeds a recording to a simulation in any engine, and decides when to save a checkpoint.
+
+// replaySimulation is a run that has booted or been restored.
+type replaySimulation interface {
 	Ticks() int
 	// Input returns no error for an input that the lab rejects, because the rejection is part of the run.
 	Input(data json.RawMessage) error
@@ -27,10 +28,10 @@ const (
 	tailEnd  = 120 * second
 )
 
-// Run gives a simulation the remaining inputs of a recording, and runs it to the recording's last tick, or until
+// feedRecording gives a simulation the remaining inputs of a recording, and runs it to the recording's last tick, or until
 // enough returns true. enough may be nil. No checkpoint is saved past that point, so resuming never changes where the
 // same recording ends.
-func Run(sim Simulation, rec *recording.Recording, inputs []recording.Input, enough func() bool) error {
+func feedRecording(sim replaySimulation, rec *recording.Recording, inputs []recording.Input, enough func() bool) error {
 	lastInput := 0
 	if n := len(rec.Inputs); n > 0 {
 		lastInput = rec.Inputs[n-1].Tick

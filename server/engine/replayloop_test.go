@@ -1,4 +1,4 @@
-package replayloop
+package engine
 
 import (
 	"encoding/json"
@@ -8,17 +8,17 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// counter advances as far as it may, like an engine in another process.
-type counter struct {
+// replayCounter advances as far as it may, like an engine in another process.
+type replayCounter struct {
 	ticks, verdict int
 	saved          []int // in seconds
 }
 
-func (c *counter) Ticks() int                  { return c.ticks }
-func (c *counter) Input(json.RawMessage) error { return nil }
-func (c *counter) SaveCheckpoint()             { c.saved = append(c.saved, c.ticks/second) }
+func (c *replayCounter) Ticks() int                  { return c.ticks }
+func (c *replayCounter) Input(json.RawMessage) error { return nil }
+func (c *replayCounter) SaveCheckpoint()             { c.saved = append(c.saved, c.ticks/second) }
 
-func (c *counter) Advance(ticks int) error {
+func (c *replayCounter) Advance(ticks int) error {
 	c.ticks = min(c.ticks+ticks, c.verdict)
 	return nil
 }
@@ -33,9 +33,9 @@ func TestWhereCheckpointsAreSaved(t *testing.T) {
 		"a verdict":           {0, 100, 140, 500, []int{100, 130, 140}},
 		"soon after the last": {95, 100, 999, 135, []int{130}},
 	} {
-		sim := &counter{ticks: one.from * second, verdict: one.verdict * second}
+		sim := &replayCounter{ticks: one.from * second, verdict: one.verdict * second}
 		rec := &recording.Recording{Ticks: one.end * second, Inputs: []recording.Input{{Tick: one.lastInput * second}}}
-		err := Run(sim, rec, rec.Inputs, func() bool { return sim.ticks == sim.verdict })
+		err := feedRecording(sim, rec, rec.Inputs, func() bool { return sim.ticks == sim.verdict })
 		if err != nil || !slices.Equal(sim.saved, one.want) {
 			t.Errorf("%s: saved at %v, want %v (%v)", name, sim.saved, one.want, err)
 		}

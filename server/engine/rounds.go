@@ -1,12 +1,10 @@
-package host
+package engine
 
 import (
 	"encoding/binary"
 	"errors"
 	"fmt"
 	"slices"
-
-	"quorumlab/server/wasmfile"
 )
 
 // Machine code cannot be preempted: a loop that never calls the host would run on
@@ -29,7 +27,7 @@ func countRounds(wasm []byte) (out []byte, err error) {
 			err = errors.New("the module ends too early")
 		}
 	}()
-	all, err := wasmfile.Sections(wasm)
+	all, err := Sections(wasm)
 	if err != nil {
 		return nil, err
 	}
@@ -37,11 +35,11 @@ func countRounds(wasm []byte) (out []byte, err error) {
 	for i, s := range all {
 		section := &reader{bytes: s.Content}
 		switch s.ID {
-		case wasmfile.Import:
+		case Import:
 			c.imports(section)
-		case wasmfile.Global:
+		case Global:
 			all[i].Content = c.declare(section)
-		case wasmfile.Code:
+		case Code:
 			if c.yield < 0 || c.round == nil {
 				return nil, errors.New("the module has no globals, or does not import " + yieldName)
 			}
@@ -50,7 +48,7 @@ func countRounds(wasm []byte) (out []byte, err error) {
 			}
 		}
 	}
-	return wasmfile.Join(all...), nil
+	return JoinSections(all...), nil
 }
 
 // counter is the global in which all loops count, and the import they call.

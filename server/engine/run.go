@@ -1,4 +1,4 @@
-package host
+package engine
 
 import (
 	"cmp"
@@ -19,7 +19,7 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/checkpoint"
+	"quorumlab/server/engine/checkpoint"
 )
 
 // A Run is one world. It is for one goroutine at a time.

@@ -1,11 +1,12 @@
-// Package wasmfile reads and writes WebAssembly modules section by section.
-package wasmfile
+package engine
 
 import (
 	"encoding/binary"
 	"errors"
 	"slices"
 )
+
+// The code in sections*.go reads and writes WebAssembly modules section by section.
 
 // Sections by their numbers in the binary format.
 const (
@@ -44,8 +45,8 @@ func Sections(wasm []byte) ([]Section, error) {
 	return all, nil
 }
 
-// Join makes a module of sections.
-func Join(all ...Section) []byte {
+// JoinSections makes a module of sections.
+func JoinSections(all ...Section) []byte {
 	size := len(header)
 	for _, s := range all {
 		size += 1 + binary.MaxVarintLen32 + len(s.Content)

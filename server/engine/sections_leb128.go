@@ -1,4 +1,4 @@
-package wasmfile
+package engine
 
 // AppendSigned appends a signed LEB128 number. This differs from encoding/binary's Varint, which uses zigzag encoding.
 func AppendSigned(b []byte, value int64) []byte {
@@ -8,8 +8,8 @@ func AppendSigned(b []byte, value int64) []byte {
 	return append(b, byte(value)&0x7f)
 }
 
-// Signed decodes a signed LEB128 number and returns its length in bytes, which is 0 if b is truncated.
-func Signed(b []byte) (value int64, n int) {
+// ReadSigned decodes a signed LEB128 number and returns its length in bytes, which is 0 if b is truncated.
+func ReadSigned(b []byte) (value int64, n int) {
 	for i, digit := range b {
 		value |= int64(digit&0x7f) << (7 * i)
 		if digit < 0x80 {

@@ -1,4 +1,4 @@
-package wasmfile
+package engine
 
 import (
 	"bytes"
@@ -8,9 +8,9 @@ import (
 // TestSections: a module that is taken apart and joined is the same, and one that is cut off
 // anywhere within a section is refused.
 func TestSections(t *testing.T) {
-	whole := Join(Section{Memory, []byte{1, 0, 2}}, Section{Data, bytes.Repeat([]byte{7}, 300)})
+	whole := JoinSections(Section{Memory, []byte{1, 0, 2}}, Section{Data, bytes.Repeat([]byte{7}, 300)})
 	all, err := Sections(whole)
-	if err != nil || len(all) != 2 || all[0].ID != Memory || len(all[1].Content) != 300 || !bytes.Equal(Join(all...), whole) {
+	if err != nil || len(all) != 2 || all[0].ID != Memory || len(all[1].Content) != 300 || !bytes.Equal(JoinSections(all...), whole) {
 		t.Errorf("%v, %v", all, err)
 	}
 	first := len(header) + 5

@@ -1,4 +1,4 @@
-package triage
+package engine
 
 import (
 	"context"
@@ -10,8 +10,8 @@ import (
 )
 
 // failingWith returns a case that fails in lab.wasm with one seed, and counts its runs there.
-func failingWith(failing uint64, runs *int) Case {
-	return Case{
+func failingWith(failing uint64, runs *int) TriageCase {
+	return TriageCase{
 		InWasm: func(seed uint64) string {
 			*runs++
 			if seed == failing {
@@ -24,24 +24,24 @@ func failingWith(failing uint64, runs *int) Case {
 }
 
 func TestJudge(t *testing.T) {
-	passed := Run{Seed: 3}
-	failed := Run{Seed: 3, Problem: "natively"}
-	crashed := Run{Seed: 3, Problem: "natively", Crashed: true}
+	passed := TriageRun{Seed: 3}
+	failed := TriageRun{Seed: 3, Problem: "natively"}
+	crashed := TriageRun{Seed: 3, Problem: "natively", Crashed: true}
 	for _, test := range []struct {
 		name     string
-		native   Run
+		native   TriageRun
 		failing  uint64 // seed
-		want     Verdict
+		want     TriageVerdict
 		wantRuns int
 	}{
-		{"a pass", passed, 3, Verdict{}, 0},
-		{"the same seed reproduces it", failed, 3, Verdict{"natively", "seed 3: in wasm", "repeat 3"}, 1},
-		{"a later seed reproduces it", failed, 9, Verdict{"natively", "seed 9: in wasm", "repeat 9"}, 7},
-		{"no seed reproduces it", failed, 0, Verdict{"natively", "passes with seeds 3 to 52", ""}, 50},
-		{"the player crashes", crashed, 0, Verdict{"natively", "in the player", ""}, 50},
+		{"a pass", passed, 3, TriageVerdict{}, 0},
+		{"the same seed reproduces it", failed, 3, TriageVerdict{"natively", "seed 3: in wasm", "repeat 3"}, 1},
+		{"a later seed reproduces it", failed, 9, TriageVerdict{"natively", "seed 9: in wasm", "repeat 9"}, 7},
+		{"no seed reproduces it", failed, 0, TriageVerdict{"natively", "passes with seeds 3 to 52", ""}, 50},
+		{"the player crashes", crashed, 0, TriageVerdict{"natively", "in the player", ""}, 50},
 	} {
 		runs := 0
-		got := Judge(t.Context(), failingWith(test.failing, &runs), test.native)
+		got := Triage(t.Context(), failingWith(test.failing, &runs), test.native)
 		if test.want.Detail != "" && strings.Contains(got.Detail, test.want.Detail) {
 			got.Detail = test.want.Detail
 		}
@@ -53,11 +53,11 @@ func TestJudge(t *testing.T) {
 
 func TestSearchEndsAtItsTimeLimit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		slow := Case{InWasm: func(uint64) string {
+		slow := TriageCase{InWasm: func(uint64) string {
 			time.Sleep(50 * time.Second)
 			return ""
 		}}
-		got := Judge(t.Context(), slow, Run{Seed: 1, Problem: "natively"})
+		got := Triage(t.Context(), slow, TriageRun{Seed: 1, Problem: "natively"})
 		if got.Problem != "natively" || !strings.Contains(got.Detail, "seeds 1 to 3,") {
 			t.Errorf("got %+v", got)
 		}
@@ -67,7 +67,7 @@ func TestSearchEndsAtItsTimeLimit(t *testing.T) {
 func TestAnInterruptedCaseNeitherPassesNorNamesASeed(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	interrupt()
-	got := Judge(ctx, failingWith(1, new(int)), Run{Seed: 1, Problem: "natively"})
+	got := Triage(ctx, failingWith(1, new(int)), TriageRun{Seed: 1, Problem: "natively"})
 	if got.Problem == "" || got.Command != "" {
 		t.Errorf("got %+v", got)
 	}

@@ -1,5 +1,4 @@
-// Package backupfile opens the snapshot in a file that a user names, which may be an archive or a pipe.
-package backupfile
+package operate
 
 import (
 	"cmp"
@@ -14,43 +13,45 @@ import (
 
 	"github.com/mattn/go-isatty"
 
+	"quorumlab/internal/backup"
+	"quorumlab/internal/console"
 	"quorumlab/internal/readable"
-	"quorumlab/internal/unpack"
-	"quorumlab/server/internal/console"
 )
 
-// File is a snapshot that was opened, and unpacked if necessary.
-type File struct {
+// The code in backupfile*.go opens the snapshot in a file that a user names, which may be an archive or a pipe.
+
+// BackupFile is a snapshot that was opened, and unpacked if necessary.
+type BackupFile struct {
 	*io.SectionReader
-	unpack.Found
+	backup.Found
 	chosen  bool // by the user, at a prompt
 	closers []io.Closer
 }
 
 // Close also deletes the temporary files.
-func (b *File) Close() {
+func (b *BackupFile) Close() {
 	for _, c := range b.closers {
 		_ = c.Close() // nothing that was written is needed afterwards
 	}
 }
 
-// Opener opens a snapshot that is plain or in an archive, from a file or a pipe.
-type Opener struct {
+// BackupOpener opens a snapshot that is plain or in an archive, from a file or a pipe.
+type BackupOpener struct {
 	name             string
 	entry, entryFlag string
 	limit            int64
 	Stdin            io.Reader // if not nil, what the name "-" stands for
 	// Inspect, if not nil, returns unpack.Options.Inspect for a pass over the archive. A prompt causes a second pass.
-	Inspect  func() func(unpack.Other)
+	Inspect  func() func(backup.OtherFile)
 	inMemory bool // instead of temporary files
 	// ask chooses one of several snapshots. If it is nil, an error lists them.
-	ask func(ctx context.Context, name string, several *unpack.Error) (string, error)
+	ask func(ctx context.Context, name string, several *backup.ExtractError) (string, error)
 }
 
-func NewOpener(name, entry, entryFlag string, limit int64) Opener {
-	o := Opener{name: name, entry: entry, entryFlag: entryFlag, limit: limit}
+func NewBackupOpener(name, entry, entryFlag string, limit int64) BackupOpener {
+	o := BackupOpener{name: name, entry: entry, entryFlag: entryFlag, limit: limit}
 	if isatty.IsTerminal(os.Stdin.Fd()) && isatty.IsTerminal(os.Stderr.Fd()) {
-		o.ask = func(ctx context.Context, name string, several *unpack.Error) (string, error) {
+		o.ask = func(ctx context.Context, name string, several *backup.ExtractError) (string, error) {
 			return askForEntry(ctx, os.Stdin, os.Stderr, name, several)
 		}
 	}
@@ -59,7 +60,7 @@ func NewOpener(name, entry, entryFlag string, limit int64) Opener {
 
 // read returns the snapshot of --snapshot, and writes no temporary file.
 func read(ctx context.Context, name, entry string, limit int64) ([]byte, error) {
-	o := NewOpener(name, entry, "--"+EntryFlag, limit)
+	o := NewBackupOpener(name, entry, "--"+EntryFlag, limit)
 	o.inMemory = true
 	backup, err := o.Open(ctx)
 	if name == "-" && errors.Is(err, os.ErrNotExist) {
@@ -78,7 +79,7 @@ func read(ctx context.Context, name, entry string, limit int64) ([]byte, error) 
 	return file, err
 }
 
-func (o Opener) ShownName() string {
+func (o BackupOpener) ShownName() string {
 	if o.name == "-" && o.Stdin != nil {
 		return "standard input"
 	}
@@ -86,8 +87,8 @@ func (o Opener) ShownName() string {
 }
 
 // Open returns errors that name the file. A refusal of the archive wraps an *unpack.Error.
-func (o Opener) Open(ctx context.Context) (*File, error) {
-	backup, in := &File{}, o.Stdin
+func (o BackupOpener) Open(ctx context.Context) (*BackupFile, error) {
+	backup, in := &BackupFile{}, o.Stdin
 	if o.name != "-" || in == nil {
 		file, err := interruptible(ctx, func() (*os.File, error) { return os.Open(o.name) }) // a FIFO waits for a writer
 		if err != nil {
@@ -107,13 +108,13 @@ func (o Opener) Open(ctx context.Context) (*File, error) {
 }
 
 // load gives the backup random access to its input, for which a pipe must be copied.
-func (o Opener) load(ctx context.Context, in io.Reader, backup *File) error {
+func (o BackupOpener) load(ctx context.Context, in io.Reader, opened *BackupFile) error {
 	if file, ok := in.(*os.File); ok {
 		switch info, err := file.Stat(); {
 		case err != nil:
 			return err
 		case info.Mode().IsRegular():
-			backup.SectionReader = io.NewSectionReader(file, 0, info.Size())
+			opened.SectionReader = io.NewSectionReader(file, 0, info.Size())
 			return nil
 		case info.IsDir():
 			return errors.New("it is a directory; the database of a data directory is its file member/snap/db")
@@ -121,26 +122,26 @@ func (o Opener) load(ctx context.Context, in io.Reader, backup *File) error {
 			return errors.New("it is a device or a terminal; pass a file, or pipe one in")
 		}
 	}
-	copied := o.scratch(backup)
+	copied := o.scratch(opened)
 	size, err := interruptible(ctx, func() (int64, error) { return io.Copy(copied, io.LimitReader(in, o.limit+1)) })
 	if size > o.limit {
-		return &unpack.Error{Kind: unpack.TooLarge, Message: "it is larger than the limit of " + readable.Bytes(o.limit)}
+		return &backup.ExtractError{Kind: backup.TooLarge, Message: "it is larger than the limit of " + readable.Bytes(o.limit)}
 	}
-	backup.SectionReader = io.NewSectionReader(copied, 0, size)
+	opened.SectionReader = io.NewSectionReader(copied, 0, size)
 	return err
 }
 
 // unpack replaces an archive with the snapshot in it.
-func (o Opener) unpack(ctx context.Context, backup *File) (err error) {
-	unpacked := o.scratch(backup)
+func (o BackupOpener) unpack(ctx context.Context, opened *BackupFile) (err error) {
+	unpacked := o.scratch(opened)
 	progress, erase := console.ShowPercent("Unpacking")
-	options := unpack.Options{Limit: o.limit, Entry: o.entry, Progress: progress}
+	options := backup.ExtractOptions{Limit: o.limit, Entry: o.entry, Progress: progress}
 	if o.Inspect != nil {
 		options.Inspect = o.Inspect()
 	}
-	backup.Found, err = unpack.Extract(ctx, unpacked, backup.SectionReader, backup.Size(), options)
+	opened.Found, err = backup.Extract(ctx, unpacked, opened.SectionReader, opened.Size(), options)
 	erase()
-	if several, ok := err.(*unpack.Error); ok && several.Kind == unpack.Choose {
+	if several, ok := err.(*backup.ExtractError); ok && several.Kind == backup.Choose {
 		_ = unpacked.Close()
 		if o.ask == nil || o.entry != "" {
 			return fmt.Errorf("%w; select one with %s NAME:\n%s", err, o.entryFlag,
@@ -149,23 +150,23 @@ func (o Opener) unpack(ctx context.Context, backup *File) (err error) {
 		if o.entry, err = o.ask(ctx, o.ShownName(), several); err != nil {
 			return err
 		}
-		backup.chosen = true
-		return o.unpack(ctx, backup)
+		opened.chosen = true
+		return o.unpack(ctx, opened)
 	}
-	if err == nil && backup.Format != "" {
-		backup.SectionReader = io.NewSectionReader(unpacked, 0, backup.Bytes)
+	if err == nil && opened.Format != "" {
+		opened.SectionReader = io.NewSectionReader(unpacked, 0, opened.Bytes)
 	}
 	return err
 }
 
 // scratch returns empty storage that is released with the backup.
-func (o Opener) scratch(backup *File) *scratch {
+func (o BackupOpener) scratch(backup *BackupFile) *scratch {
 	s := &scratch{inMemory: o.inMemory}
 	backup.closers = append(backup.closers, s)
 	return s
 }
 
-func listEntries(entries []unpack.Entry, numbered bool) string {
+func listEntries(entries []backup.ArchiveEntry, numbered bool) string {
 	var out strings.Builder
 	table := tabwriter.NewWriter(&out, 0, 0, 2, ' ', 0)
 	for i, e := range entries {
@@ -181,7 +182,7 @@ func listEntries(entries []unpack.Entry, numbered bool) string {
 }
 
 // askForEntry prompts until it gets the number or the name of an entry.
-func askForEntry(ctx context.Context, in io.Reader, out io.Writer, name string, several *unpack.Error) (string, error) {
+func askForEntry(ctx context.Context, in io.Reader, out io.Writer, name string, several *backup.ExtractError) (string, error) {
 	fmt.Fprintf(out, "%s: %s:\n%s", name, several, listEntries(several.Entries, true))
 	for {
 		fmt.Fprintf(out, "Which one (1-%d)? ", len(several.Entries))

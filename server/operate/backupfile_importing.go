@@ -1,4 +1,4 @@
-package backupfile
+package operate
 
 import (
 	"bytes"
@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/backup"
+	"quorumlab/internal/console"
 	"quorumlab/internal/etcdversion"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/console"
 )
 
 // RecordableBytes leaves a quarter of a recording for the commands, after base64.
@@ -20,15 +20,15 @@ const RecordableBytes = recording.MaxBytes * 9 / 16
 
 const EntryFlag = "snapshot-entry"
 
-// Options are the flags that go with --snapshot, in `play` and in `up`.
-type Options struct {
+// BackupOptions are the flags that go with --snapshot, in `play` and in `up`.
+type BackupOptions struct {
 	Entry         string
 	SkipHashCheck bool
 	Allowed       []string // kinds of warnings
 }
 
 // CheckUnused refuses the options in a command that has no --snapshot.
-func (o *Options) CheckUnused() error {
+func (o *BackupOptions) CheckUnused() error {
 	if o.Entry != "" || o.SkipHashCheck {
 		return errors.New("--snapshot-entry and --skip-hash-check require --snapshot")
 	}
@@ -36,12 +36,12 @@ func (o *Options) CheckUnused() error {
 }
 
 // Load reads and checks a snapshot. It refuses a damaged one, unless it can be read and the options accept that damage.
-func (o *Options) Load(ctx context.Context, name string) ([]byte, *dbcheck.Report, error) {
+func (o *BackupOptions) Load(ctx context.Context, name string) ([]byte, *backup.Report, error) {
 	file, err := read(ctx, name, o.Entry, recording.MaxSnapshotBytes)
 	if err != nil {
 		return nil, nil, err
 	}
-	report, err := dbcheck.Check(ctx, bytes.NewReader(file), int64(len(file)), nil)
+	report, err := backup.Check(ctx, bytes.NewReader(file), int64(len(file)), nil)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", name, err)
 	}
@@ -52,7 +52,7 @@ func (o *Options) Load(ctx context.Context, name string) ([]byte, *dbcheck.Repor
 }
 
 // refusals words the damage as `snapshot check` does.
-func (o *Options) refusals(report *dbcheck.Report) (reasons []string) {
+func (o *BackupOptions) refusals(report *backup.Report) (reasons []string) {
 	if !report.Readable() {
 		return report.Sections()[0].Lines
 	}
@@ -85,7 +85,7 @@ func CheckFit(name string, imported *event.Event, members int) error {
 
 // FitVersion makes a world run the version of etcd that a snapshot needs, unless the user has chosen one. The error
 // says that the chosen version cannot open the snapshot.
-func FitVersion(world *recording.World, chosen bool, report *dbcheck.Report) error {
+func FitVersion(world *recording.World, chosen bool, report *backup.Report) error {
 	needed := report.NeedsEtcd()
 	if !chosen {
 		world.Etcd = needed.Setting()

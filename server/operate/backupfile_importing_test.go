@@ -1,4 +1,4 @@
-package backupfile
+package operate
 
 import (
 	"archive/zip"
@@ -11,8 +11,8 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/testsnapshot"
-	"quorumlab/lab/api"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 func TestDamageIsRefusedUnlessItWasAskedFor(t *testing.T) {
@@ -28,13 +28,13 @@ func TestDamageIsRefusedUnlessItWasAskedFor(t *testing.T) {
 	_, _ = archive.Create("tuesday.db")
 	_ = archive.Close()
 
-	skip, allow := Options{SkipHashCheck: true}, Options{Allowed: []string{"missing-data"}}
+	skip, allow := BackupOptions{SkipHashCheck: true}, BackupOptions{Allowed: []string{"missing-data"}}
 	for _, c := range []struct {
 		file    []byte
-		options Options
+		options BackupOptions
 		want    string
 	}{
-		{good, Options{}, "<nil>"},
+		{good, BackupOptions{}, "<nil>"},
 		{nil, skip, "The file is empty"},
 		{good[:len(good)-5000], skip, "The file is truncated"},
 		{[]byte("text"), skip, "not an etcd snapshot"},
@@ -43,7 +43,7 @@ func TestDamageIsRefusedUnlessItWasAskedFor(t *testing.T) {
 		{gap.Bytes(), skip, "pass --allow missing-data"},
 		{gap.Bytes(), allow, "<nil>"},
 		{failedJob.Bytes(), skip, "pass --snapshot-entry monday.db"},
-		{failedJob.Bytes(), Options{Entry: "monday.db"}, "<nil>"},
+		{failedJob.Bytes(), BackupOptions{Entry: "monday.db"}, "<nil>"},
 	} {
 		name := filepath.Join(t.TempDir(), "backup")
 		if err := os.WriteFile(name, c.file, 0o600); err != nil {

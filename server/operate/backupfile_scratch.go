@@ -1,4 +1,4 @@
-package backupfile
+package operate
 
 import (
 	"bytes"

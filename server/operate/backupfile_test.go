@@ -1,4 +1,4 @@
-package backupfile
+package operate
 
 import (
 	"bytes"
@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/backup"
 	"quorumlab/internal/test/testsnapshot"
-	"quorumlab/internal/unpack"
 )
 
 func TestBackupWithSeveralSnapshots(t *testing.T) {
@@ -22,14 +22,14 @@ func TestBackupWithSeveralSnapshots(t *testing.T) {
 	if file, err := read(t.Context(), name, "monday", 100); !bytes.HasSuffix(file, []byte("monday")) {
 		t.Errorf("%q, %v", file, err)
 	}
-	o := Opener{name: name, entryFlag: "--entry", limit: 100}
+	o := BackupOpener{name: name, entryFlag: "--entry", limit: 100}
 	want := name + ": it contains 2 snapshots; select one with --entry NAME:\n  monday   26 B  no date\n  tuesday  27 B  no date"
 	if _, err := o.Open(t.Context()); err == nil || err.Error() != want {
 		t.Errorf("without a terminal: %v", err)
 	}
 
 	typed := strings.NewReader("3\n\n2\nls\n")
-	o.ask = func(ctx context.Context, name string, several *unpack.Error) (string, error) {
+	o.ask = func(ctx context.Context, name string, several *backup.ExtractError) (string, error) {
 		return askForEntry(ctx, typed, io.Discard, name, several)
 	}
 	backup, err := o.Open(t.Context())
@@ -56,7 +56,7 @@ func TestInterruptedBackupLeavesNoFile(t *testing.T) {
 		_, _ = out.Write([]byte("second")) // returns after the first has been stored
 		interrupt()
 	}()
-	_, err := Opener{name: "-", Stdin: in, limit: 100}.Open(ctx)
+	_, err := BackupOpener{name: "-", Stdin: in, limit: 100}.Open(ctx)
 	if left, _ := os.ReadDir(dir); !errors.Is(err, context.Canceled) || len(left) > 0 {
 		t.Errorf("%v, and left %v", err, left)
 	}

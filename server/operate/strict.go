@@ -1,8 +1,4 @@
-// Package strict decides from a terminal's events whether a script did everything that it says, for --strict.
-//
-// A test passes only on evidence: the lab has confirmed that it reports failures, every line has returned to the prompt,
-// and nothing that a line started is still pending. The lab's part is in lab/shell/strict.go.
-package strict
+package operate
 
 import (
 	"bufio"
@@ -16,14 +12,19 @@ import (
 	"quorumlab/lab/event"
 )
 
+// The code in strict*.go decides from a terminal's events whether a script did everything that it says, for --strict.
+//
+// A test passes only on evidence: the lab has confirmed that it reports failures, every line has returned to the prompt,
+// and nothing that a line started is still pending. The lab's part is in lab/machine/shell/strict.go.
+
 // MaxLineBytes is above the shell's limit for a command, and keeps a line within the lab's limit for an input.
 const MaxLineBytes = 128 << 10
 
 // maxExits is above the number of shells that a terminal can nest.
 const maxExits = 256
 
-// Test is one run of a script. It is safe for concurrent use. A nil Test never fails.
-type Test struct {
+// StrictTest is one run of a script. It is safe for concurrent use. A nil Test never fails.
+type StrictTest struct {
 	file   string
 	failed chan struct{}
 
@@ -44,14 +45,14 @@ type Test struct {
 // span is the lines of one command, as indexes.
 type span struct{ from, to int }
 
-// New returns the test of a script. Its errors begin with the name of the file.
-func New(file string) *Test {
-	return &Test{file: file, failed: make(chan struct{}), commands: map[int]span{}}
+// NewStrictTest returns the test of a script. Its errors begin with the name of the file.
+func NewStrictTest(file string) *StrictTest {
+	return &StrictTest{file: file, failed: make(chan struct{}), commands: map[int]span{}}
 }
 
 // Run passes each line to enter, until the test fails or the script exits. If the script ends with an EXIT trap set, Run
 // adds `exit`. enter must type the line and wait until the terminal asks for another. Run returns only its errors.
-func (t *Test) Run(script io.Reader, enter func(line string) error) error {
+func (t *StrictTest) Run(script io.Reader, enter func(line string) error) error {
 	lines := bufio.NewScanner(script)
 	lines.Buffer(nil, MaxLineBytes)
 	for t.continues() && lines.Scan() {
@@ -85,14 +86,14 @@ func (t *Test) Run(script io.Reader, enter func(line string) error) error {
 	return nil
 }
 
-func (t *Test) continues() bool {
+func (t *StrictTest) continues() bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.err == nil && !t.exited
 }
 
 // addExit adds a line to the script if an EXIT trap has yet to run, and reports whether it did.
-func (t *Test) addExit() bool {
+func (t *StrictTest) addExit() bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if t.err != nil || !t.trapped || t.finished < len(t.lines) || t.exits == maxExits {
@@ -104,7 +105,7 @@ func (t *Test) addExit() bool {
 }
 
 // See takes an event of the script's terminal.
-func (t *Test) See(e *event.Event) {
+func (t *StrictTest) See(e *event.Event) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	busy := t.finished < len(t.lines)
@@ -145,7 +146,7 @@ func (t *Test) See(e *event.Event) {
 }
 
 // Failed is closed at the first failure.
-func (t *Test) Failed() <-chan struct{} {
+func (t *StrictTest) Failed() <-chan struct{} {
 	if t == nil {
 		return nil
 	}
@@ -153,7 +154,7 @@ func (t *Test) Failed() <-chan struct{} {
 }
 
 // Err returns the first failure so far.
-func (t *Test) Err() error {
+func (t *StrictTest) Err() error {
 	if t == nil {
 		return nil
 	}
@@ -164,7 +165,7 @@ func (t *Test) Err() error {
 
 // Result ends the test, after Run has returned. Whatever has not finished now fails it, and when completes that
 // message, as in "before the session ended".
-func (t *Test) Result(when string) error {
+func (t *StrictTest) Result(when string) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch {
@@ -181,7 +182,7 @@ func (t *Test) Result(when string) error {
 	return t.err
 }
 
-func (t *Test) fail(index int, format string, args ...any) {
+func (t *StrictTest) fail(index int, format string, args ...any) {
 	if t.err == nil {
 		where := fmt.Sprint("line ", index+1)
 		if t.exits > 0 && index >= len(t.lines)-t.exits {
@@ -193,7 +194,7 @@ func (t *Test) fail(index int, format string, args ...any) {
 }
 
 // lineOf returns the index of the only line of a command that contains the event's text, or else of its first line.
-func (t *Test) lineOf(e *event.Event) int {
+func (t *StrictTest) lineOf(e *event.Event) int {
 	command, found := t.commands[e.N], -1
 	for i := command.from; i < command.to; i++ {
 		if !strings.Contains(t.lines[i], firstLine(e.Text)) {

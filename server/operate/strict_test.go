@@ -1,4 +1,4 @@
-package strict
+package operate
 
 import (
 	"errors"
@@ -10,26 +10,26 @@ import (
 	"quorumlab/internal/test/simtest/native"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // cluster runs scripts as tests, one after another, in one simulation.
 type cluster struct {
-	player *play.Player
-	test   *Test
+	player *engine.Player
+	test   *StrictTest
 }
 
 func withCluster(t *testing.T, world recording.World, run func(*testing.T, *cluster)) {
 	synctest.Test(t, func(t *testing.T) {
-		c := &cluster{test: New("")}
-		options := play.Options{World: world, Patience: 20 * time.Second}
+		c := &cluster{test: NewStrictTest("")}
+		options := engine.PlayOptions{World: world, Patience: 20 * time.Second}
 		options.Host.OnEvent = func(line []byte) {
 			if e, err := event.Decode(line); err == nil && e.Session == 1 {
 				c.test.See(&e)
 			}
 		}
 		var err error
-		c.player, err = play.StartIn("", func(o *play.Options, see func([]byte)) (play.Running, error) {
+		c.player, err = engine.StartPlayerIn("", func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
 			return native.Start(t, o.World, o.Seed, see)
 		}, options)
 		if err != nil {
@@ -43,18 +43,18 @@ func withCluster(t *testing.T, world recording.World, run func(*testing.T, *clus
 // expect runs a script, whose error must begin with want. An empty want means that it passes.
 func (c *cluster) expect(t *testing.T, script, want string) {
 	t.Helper()
-	c.test = New("f")
+	c.test = NewStrictTest("f")
 	if err := c.player.Strict(); err != nil {
 		t.Fatal(err)
 	}
-	if err := c.test.Run(strings.NewReader(script), c.player.Line); err != nil && !errors.As(err, new(*play.Stuck)) {
+	if err := c.test.Run(strings.NewReader(script), c.player.Line); err != nil && !errors.As(err, new(*engine.Stuck)) {
 		t.Fatal(err)
 	}
 	err := c.test.Result("in time")
 	if (err == nil) != (want == "") || err != nil && !strings.HasPrefix(err.Error(), "f: "+want) {
 		t.Errorf("%.80q:\n got %v\nwant %s", script, err, want)
 	}
-	c.test = New("")
+	c.test = NewStrictTest("")
 	if err := errors.Join(c.player.Interrupt(), c.player.Wait(time.Second/10, func() bool { return false })); err != nil {
 		t.Fatal(err)
 	}
@@ -156,7 +156,7 @@ func TestTyposOfKubectl(t *testing.T) {
 }
 
 func TestALabThatReportsNothingCannotPass(t *testing.T) {
-	test := New("f")
+	test := NewStrictTest("f")
 	_ = test.Run(strings.NewReader("true"), func(line string) error {
 		for _, kind := range []event.Type{event.Command, event.Exit, event.Prompt} {
 			test.See(&event.Event{Type: kind, N: 1, Text: line})

@@ -1,4 +1,4 @@
-package strict
+package operate
 
 import (
 	"fmt"
@@ -6,19 +6,19 @@ import (
 	"strings"
 )
 
-// Warning is a kind of warning that fails a command, unless --allow names it.
-type Warning = struct{ Kind, Meaning string }
+// StrictWarning is a kind of warning that fails a command, unless --allow names it.
+type StrictWarning = struct{ Kind, Meaning string }
 
-// Kinds returns the names of the warnings.
-func Kinds(warnings []Warning) (kinds []string) {
+// StrictKinds returns the names of the warnings.
+func StrictKinds(warnings []StrictWarning) (kinds []string) {
 	for _, w := range warnings {
 		kinds = append(kinds, w.Kind)
 	}
 	return kinds
 }
 
-// Help lists the warnings for the help of a command.
-func Help(warnings []Warning) string {
+// StrictHelp lists the warnings for the help of a command.
+func StrictHelp(warnings []StrictWarning) string {
 	var lines []string
 	for _, w := range warnings {
 		lines = append(lines, fmt.Sprintf("  %-20s %s", w.Kind, w.Meaning))

@@ -1,5 +1,4 @@
-// Package trials runs the trials of a layout in lab.wasm, on several cores.
-package trials
+package operate
 
 import (
 	"context"
@@ -12,13 +11,14 @@ import (
 
 	"quorumlab/internal/layout"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
-// Runner tests layouts. A trial's result is that of an ordinary run of its lines, so it does not depend on Jobs.
-type Runner struct {
-	Module   *host.Module
+// The code in trials*.go runs the trials of a layout in lab.wasm, on several cores.
+
+// TrialRunner tests layouts. A trial's result is that of an ordinary run of its lines, so it does not depend on Jobs.
+type TrialRunner struct {
+	Module   *engine.Module
 	Jobs     int                   // trials that run concurrently
 	Progress func(done, total int) // optional; calls do not overlap
 
@@ -27,7 +27,7 @@ type Runner struct {
 }
 
 // Test returns the report for a layout. The error for an invalid one is [layout.Problems].
-func (r *Runner) Test(ctx context.Context, l layout.Layout) (*layout.Report, error) {
+func (r *TrialRunner) Test(ctx context.Context, l layout.Layout) (*layout.Report, error) {
 	var results [][]layout.Measurement
 	for {
 		p, err := layout.Test(l, results)
@@ -45,7 +45,7 @@ func (r *Runner) Test(ctx context.Context, l layout.Layout) (*layout.Report, err
 	}
 }
 
-func (r *Runner) batch(ctx context.Context, p *layout.Progress) ([][]layout.Measurement, error) {
+func (r *TrialRunner) batch(ctx context.Context, p *layout.Progress) ([][]layout.Measurement, error) {
 	results := make([][]layout.Measurement, len(p.Trials))
 	groups := groupByStart(p.Trials)
 	queue := make(chan []int, len(groups))
@@ -90,7 +90,7 @@ func bootKey(trial layout.Trial) string {
 }
 
 // runGroup simulates the first line once, and continues from there for each trial.
-func (r *Runner) runGroup(s *session, p *layout.Progress, group []int, results [][]layout.Measurement) error {
+func (r *TrialRunner) runGroup(s *session, p *layout.Progress, group []int, results [][]layout.Measurement) error {
 	first := p.Trials[group[0]]
 	boot, _ := r.boots.LoadOrStore(bootKey(first), sync.OnceValues(func() (*checkpoint, error) { return s.boot(first) }))
 	from, err := boot.(func() (*checkpoint, error))()
@@ -114,7 +114,7 @@ func (r *Runner) runGroup(s *session, p *layout.Progress, group []int, results [
 	return nil
 }
 
-func (r *Runner) count(p *layout.Progress) {
+func (r *TrialRunner) count(p *layout.Progress) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if p.Done++; r.Progress != nil {
@@ -122,9 +122,9 @@ func (r *Runner) count(p *layout.Progress) {
 	}
 }
 
-// Record runs a trial from the start, and returns it as a recording.
-func Record(ctx context.Context, module *host.Module, trial layout.Trial) (*recording.Recording, error) {
-	player, err := play.Start(ctx, module, play.Options{World: trial.World, Seed: trial.Seed, Patience: patience})
+// RecordTrial runs a trial from the start, and returns it as a recording.
+func RecordTrial(ctx context.Context, module *engine.Module, trial layout.Trial) (*recording.Recording, error) {
+	player, err := engine.StartPlayer(ctx, module, engine.PlayOptions{World: trial.World, Seed: trial.Seed, Patience: patience})
 	if player != nil {
 		defer player.Close()
 	}

@@ -1,4 +1,4 @@
-package trials
+package operate
 
 import (
 	"bytes"
@@ -11,9 +11,7 @@ import (
 	"quorumlab/internal/layout"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // patience is the length of the longest recording.
@@ -31,8 +29,8 @@ type checkpoint struct {
 // session is one worker's simulation. It reuses its memory for each trial.
 type session struct {
 	ctx      context.Context
-	module   *host.Module
-	run      *host.Run // nil at first, and after a failed start
+	module   *engine.Module
+	run      *engine.Run // nil at first, and after a failed start
 	startup  [][]byte
 	measured []layout.Measurement
 }
@@ -48,14 +46,14 @@ func (s *session) boot(trial layout.Trial) (*checkpoint, error) {
 	s.close()
 	s.startup = nil
 	s.measured = nil
-	_, err := s.start(func(_ *play.Options, see func([]byte)) (_ play.Running, err error) {
+	_, err := s.start(func(_ *engine.PlayOptions, see func([]byte)) (_ engine.Running, err error) {
 		remember := func(line []byte) {
-			if judge.Is(line, startupEvents) {
+			if engine.IsEvent(line, startupEvents) {
 				s.startup = append(s.startup, bytes.Clone(line))
 			}
 			see(line)
 		}
-		s.run, err = s.module.Start(s.ctx, trial.World, trial.Seed, host.Options{OnEvent: remember})
+		s.run, err = s.module.Start(s.ctx, trial.World, trial.Seed, engine.Options{OnEvent: remember})
 		return s.run, err
 	})
 	if err != nil {
@@ -74,12 +72,12 @@ func (s *session) save(trial layout.Trial) (*checkpoint, error) {
 func (s *session) play(from *checkpoint, lines []string) error {
 	s.startup = from.startup
 	s.measured = slices.Clone(from.measured)
-	player, err := s.start(func(_ *play.Options, see func([]byte)) (_ play.Running, err error) {
+	player, err := s.start(func(_ *engine.PlayOptions, see func([]byte)) (_ engine.Running, err error) {
 		for _, line := range from.startup {
 			see(line)
 		}
 		state := bytes.NewReader(from.state)
-		s.run, err = s.module.Restore(s.ctx, from.world, from.seed, state, host.Options{OnEvent: see}, s.run)
+		s.run, err = s.module.Restore(s.ctx, from.world, from.seed, state, engine.Options{OnEvent: see}, s.run)
 		return s.run, err
 	})
 	if err != nil {
@@ -97,19 +95,19 @@ func (s *session) play(from *checkpoint, lines []string) error {
 }
 
 // start returns a player, which must not be closed because the session owns its run.
-func (s *session) start(begin play.Begin) (*play.Player, error) {
-	options := play.Options{Patience: patience, Host: host.Options{OnEvent: s.seeMeasurement}}
-	return play.StartIn(s.module.SHA256(), begin, options)
+func (s *session) start(begin engine.Begin) (*engine.Player, error) {
+	options := engine.PlayOptions{Patience: patience, Host: engine.Options{OnEvent: s.seeMeasurement}}
+	return engine.StartPlayerIn(s.module.SHA256(), begin, options)
 }
 
 var (
-	startupEvents = judge.Types(event.Ready, event.Prompt)
-	measurements  = judge.Types(event.Measure)
+	startupEvents = engine.EventTypes(event.Ready, event.Prompt)
+	measurements  = engine.EventTypes(event.Measure)
 )
 
 func (s *session) seeMeasurement(line []byte) {
 	var m layout.Measurement
-	if judge.Is(line, measurements) && json.Unmarshal(line, &m) == nil {
+	if engine.IsEvent(line, measurements) && json.Unmarshal(line, &m) == nil {
 		s.measured = append(s.measured, m)
 	}
 }

@@ -4,6 +4,8 @@
 //
 // A release is a folder here, named by its commit. `make keep` writes it;
 // docs/host/releases.md says what is in it.
+//
+// May import: lab/recording.
 package released
 
 import (

@@ -7,8 +7,8 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
-	"quorumlab/server/headers"
 	"quorumlab/server/released"
+	"quorumlab/server/site/headers"
 )
 
 // ExercisePrefix begins the address of every exercise of an earlier release:

@@ -10,7 +10,7 @@ import (
 
 	"github.com/andybalholm/brotli"
 
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
 
 // TestEarlierReleasesAreServed_slow asks for every file of every release as browsers

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
 
 func TestStaticHostsLetOnlyEmbeddedPagesBeFramed(t *testing.T) {

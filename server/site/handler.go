@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
 
 // notFoundPath is the page for an address that has none.

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
 
 const hash = "0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef"

@@ -1,8 +1,4 @@
-// Package licenses collects the notices of what others wrote and this project
-// hands on: Go modules linked into lab.wasm and the binary, npm packages
-// bundled into the page. It reads what the build itself used, the module cache
-// and node_modules, so nobody keeps a list by hand.
-package licenses
+package site
 
 import (
 	"bytes"
@@ -17,8 +13,13 @@ import (
 	"strings"
 )
 
-// Address is where the site has the notices as plain text.
-const Address = "/licenses/notices.txt"
+// This file collects the notices of what others wrote and this project
+// hands on: Go modules linked into lab.wasm and the binary, npm packages
+// bundled into the page. It reads what the build itself used, the module cache
+// and node_modules, so nobody keeps a list by hand.
+
+// LicensesAddress is where the site has the notices as plain text.
+const LicensesAddress = "/licenses/notices.txt"
 
 // Notice is one work with what its authors ask to be shown.
 type Notice struct {
@@ -43,10 +44,10 @@ var programs = []program{
 // foreign is the template that prints a package's module, unless it is ours.
 const foreign = `{{if .Standard}}std{{else if not .Module.Main}}{{.Module.Path}} {{.Module.Version}} {{.Module.Dir}}{{end}}`
 
-// Collect reads the notices of every program of the repository at root and of
+// CollectNotices reads the notices of every program of the repository at root and of
 // the npm packages named. A work without a licence file is an error: it must
 // not be handed on.
-func Collect(root string, packages []string) ([]Notice, error) {
+func CollectNotices(root string, packages []string) ([]Notice, error) {
 	found := map[string]*Notice{}
 	for _, p := range programs {
 		if err := p.collect(root, found); err != nil {
@@ -62,7 +63,7 @@ func Collect(root string, packages []string) ([]Notice, error) {
 	}
 	// The lab's kubeadm prints the help of the real one.
 	all := []Notice{{Name: "kubeadm help text", Version: "1.35", Where: "lab.wasm"}}
-	if err := all[0].read(filepath.Join(root, "lab", "kubeadm")); err != nil {
+	if err := all[0].read(filepath.Join(root, "lab", "kube", "kubeadm")); err != nil {
 		return nil, err
 	}
 	for _, notice := range found {
@@ -189,8 +190,8 @@ func (n *Notice) read(dir string) error {
 	return nil
 }
 
-// Text is all the notices as one plain text.
-func Text(notices []Notice) string {
+// NoticesText is all the notices as one plain text.
+func NoticesText(notices []Notice) string {
 	var out strings.Builder
 	out.WriteString("Quorum Lab includes the following third-party software.\n")
 	for _, n := range notices {

@@ -1,4 +1,4 @@
-package licenses
+package site
 
 import (
 	"os"

@@ -1,6 +1,4 @@
-// Package offline has the formats of a site's offline copy: the manifest at the start of the service worker, and the
-// packs that the worker downloads. static/src/offline reads both.
-package offline
+package site
 
 import (
 	"bytes"
@@ -10,26 +8,29 @@ import (
 	"errors"
 	"fmt"
 
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
+
+// The code in offline*.go has the formats of a site's offline copy: the manifest at the start of the service worker, and the
+// packs that the worker downloads. static/src/offline reads both.
 
 // WorkerPath is fixed, because a service worker controls only the paths under its own directory.
 const WorkerPath = "/sw.js"
 
 const manifestPrefix = "self.manifest="
 
-// Manifest lists the files of one build that a browser stores.
-type Manifest struct {
-	Version string `json:"version"` // a hash of the files, the packs and the worker's script
-	Files   []File `json:"files"`
-	Packs   []Pack `json:"packs,omitempty"` // releases up to e017a490 have none
+// OfflineManifest lists the files of one build that a browser stores.
+type OfflineManifest struct {
+	Version string        `json:"version"` // a hash of the files, the packs and the worker's script
+	Files   []OfflineFile `json:"files"`
+	Packs   []Pack        `json:"packs,omitempty"` // releases up to e017a490 have none
 
 	// Embedded has the URLs of the pages for frames. Browsers do not store them, but `site check` looks for them.
 	Embedded []string `json:"embedded,omitempty"`
 }
 
-// File is a file of the offline copy.
-type File struct {
+// OfflineFile is a file of the offline copy.
+type OfflineFile struct {
 	URL       string `json:"url"` // from the site's root, without index.html
 	Integrity string `json:"integrity"`
 
@@ -55,7 +56,7 @@ func IntegrityOfSum(sum []byte) string {
 }
 
 // Worker returns the service worker: the manifest, followed by the script.
-func (m *Manifest) Worker(script string) ([]byte, error) {
+func (m *OfflineManifest) Worker(script string) ([]byte, error) {
 	text, err := json.Marshal(m)
 	if err != nil {
 		return nil, err
@@ -64,12 +65,12 @@ func (m *Manifest) Worker(script string) ([]byte, error) {
 }
 
 // ParseWorker returns the manifest in the service worker of any release.
-func ParseWorker(worker []byte) (*Manifest, error) {
+func ParseWorker(worker []byte) (*OfflineManifest, error) {
 	text, found := bytes.CutPrefix(worker, []byte(manifestPrefix))
 	if !found {
 		return nil, errors.New("it does not start with a list of files")
 	}
-	var m Manifest
+	var m OfflineManifest
 	if err := json.NewDecoder(bytes.NewReader(text)).Decode(&m); err != nil {
 		return nil, fmt.Errorf("its list of files is invalid: %w", err)
 	}

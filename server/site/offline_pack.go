@@ -1,4 +1,4 @@
-package offline
+package site
 
 import (
 	"errors"
@@ -33,8 +33,8 @@ func IsSolutionsPack(path string) bool {
 	return strings.HasPrefix(path, SolutionsPrefix) && strings.HasSuffix(path, PackSuffix)
 }
 
-// Compress returns the pack for the concatenated contents of its files.
-func Compress(contents []byte, level zstd.EncoderLevel) ([]byte, error) {
+// CompressPack returns the pack for the concatenated contents of its files.
+func CompressPack(contents []byte, level zstd.EncoderLevel) ([]byte, error) {
 	encoder, err := zstd.NewWriter(nil,
 		zstd.WithEncoderLevel(level),
 		zstd.WithWindowSize(MaxPackBytes),
@@ -49,7 +49,7 @@ func Compress(contents []byte, level zstd.EncoderLevel) ([]byte, error) {
 }
 
 // Unpack returns the files in the pack at an index of m.Packs, by URL. It verifies their hashes.
-func (m *Manifest) Unpack(index int, pack []byte) (map[string][]byte, error) {
+func (m *OfflineManifest) Unpack(index int, pack []byte) (map[string][]byte, error) {
 	decoder, err := zstd.NewReader(nil, zstd.WithDecoderMaxMemory(2*MaxPackBytes), zstd.WithDecoderConcurrency(1))
 	if err != nil {
 		return nil, err

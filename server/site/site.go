@@ -1,9 +1,3 @@
-// Package site is the built site, as it lies in this binary: the files that
-// `make site` wrote, compressed, with a list that says of each what it is. It
-// serves them by HTTP and gives the command line its lab.wasm.
-//
-// The package server/site/build makes what is embedded here. A binary built
-// without it has an empty site and says so.
 package site
 
 import (

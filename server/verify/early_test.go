@@ -1,4 +1,4 @@
-package judge_test
+package verify_test
 
 import (
 	"context"
@@ -11,13 +11,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/built"
-	"quorumlab/internal/test/testlab"
-	"quorumlab/server/host"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify"
 )
 
 // TestNothingAfterAVerdictChangesIt: the verdict of a whole run is the one that a
@@ -36,8 +33,8 @@ func TestNothingAfterAVerdictChangesIt(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		exercise := judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
-		early := judge.New(replays, func(string) ([]judge.Exercise, error) { return []judge.Exercise{exercise}, nil }, judge.Limits{Early: true})
+		exercise := engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
+		early := verify.New(replays, func(string) ([]engine.Exercise, error) { return []engine.Exercise{exercise}, nil }, verify.Limits{Early: true})
 		scripts := []exercises.Script{{Name: "solution", Text: e.Solution}}
 		for _, script := range append(scripts, e.Wrong[:min(1, len(e.Wrong))]...) {
 			group.Go(func() error {
@@ -68,8 +65,8 @@ func TestNothingAfterAVerdictChangesIt(t *testing.T) {
 
 // wholeRun plays a script, and when all is decided does what would have counted
 // before.
-func wholeRun(ctx context.Context, module *host.Module, e *judge.Exercise, script string) (*play.Player, error) {
-	run, err := play.Start(ctx, module, play.Options{World: e.Spec.World, Seed: 1, Exercise: e})
+func wholeRun(ctx context.Context, module *engine.Module, e *engine.Exercise, script string) (*engine.Player, error) {
+	run, err := engine.StartPlayer(ctx, module, engine.PlayOptions{World: e.Spec.World, Seed: 1, Exercise: e})
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +75,7 @@ func wholeRun(ctx context.Context, module *host.Module, e *judge.Exercise, scrip
 			return nil, err
 		}
 	}
-	if err := run.Wait(play.Grace(e.Spec), run.Decided); err != nil {
+	if err := run.Wait(engine.Grace(e.Spec), run.Decided); err != nil {
 		return nil, err
 	}
 	err = errors.Join(run.Line("lab kill leader; etcdctl del --prefix ''"), run.Wait(3*time.Second, func() bool { return false }))
@@ -86,14 +83,14 @@ func wholeRun(ctx context.Context, module *host.Module, e *judge.Exercise, scrip
 }
 
 // lab is what `make lab` builds: as a learner runs it, and as a server does.
-func lab(t *testing.T) (*host.Module, *labs.Labs) {
+func lab(t *testing.T) (*engine.Module, *engine.Labs) {
 	t.Helper()
 	wasm := built.Read(t, "lab.wasm")
-	module, err := host.Compile(t.Context(), wasm, testlab.CacheDir())
+	module, err := engine.Compile(t.Context(), wasm, built.CacheDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = module.Close(context.Background()) })
-	today := labs.Lab{SHA256: module.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
-	return module, labs.New(today, host.CompileInterruptible, testlab.CacheDir())
+	today := engine.Lab{SHA256: module.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
+	return module, engine.NewLabs(today, engine.CompileInterruptible, built.CacheDir())
 }

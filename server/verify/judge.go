@@ -1,7 +1,4 @@
-// Package judge replays recordings and answers the grader's verdict, which
-// lies in the run's own events. It is what `quorumlab grade` and POST
-// /api/v1/verdicts share.
-package judge
+package verify
 
 import (
 	"cmp"
@@ -13,11 +10,9 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine"
 	"quorumlab/server/released"
-	"quorumlab/server/turns"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
 )
 
 // Engine replays recordings, each by the lab that made it; *labs.Labs is one. It
@@ -25,24 +20,24 @@ import (
 type Engine interface {
 	// Ready waits for a lab that has to be compiled first.
 	Ready(ctx context.Context, lab string) error
-	Replay(ctx context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error)
+	Replay(ctx context.Context, rec *recording.Recording, opts engine.Options) (*engine.Result, error)
 }
 
 // Limits bound what one caller can cost. Virtual time is not among them: it is
 // cheap while nothing happens. Zero means: none.
 type Limits struct {
-	Early       bool          // end a replay with the verdict: ticks, events and their hash are of the run up to there
-	Wall        time.Duration // of one replay
-	MemoryBytes uint64        // of one world
-	Memory      *host.Budget  // of all worlds together
-	Patience    time.Duration // how long a caller waits for its first turn before CodeBusy
+	Early       bool           // end a replay with the verdict: ticks, events and their hash are of the run up to there
+	Wall        time.Duration  // of one replay
+	MemoryBytes uint64         // of one world
+	Memory      *engine.Budget // of all worlds together
+	Patience    time.Duration  // how long a caller waits for its first turn before CodeBusy
 }
 
 // Known gives the exercises that recordings of a lab may be about, and no
 // others: each release has its own. Those that share an id are variants of one,
 // and a recording is of any of them. An error, which is told as it is, says that
 // there is no such lab here. It must be safe for concurrent use.
-type Known func(lab string) ([]Exercise, error)
+type Known func(lab string) ([]engine.Exercise, error)
 
 // Judge judges recordings. Safe for concurrent use.
 type Judge struct {
@@ -58,11 +53,11 @@ func New(engine Engine, known Known, limits Limits) *Judge {
 
 // Judge replays a recording and gives its verdict. An error is a
 // *verdict.Error, the engine's failure, or ctx's own.
-func (j *Judge) Judge(ctx context.Context, rec *recording.Recording) (*Verdict, error) {
+func (j *Judge) Judge(ctx context.Context, rec *recording.Recording) (*engine.Verdict, error) {
 	return j.judge(ctx, rec, nil)
 }
 
-func (j *Judge) judge(ctx context.Context, rec *recording.Recording, turn host.Turns) (*Verdict, error) {
+func (j *Judge) judge(ctx context.Context, rec *recording.Recording, turn engine.Turns) (*engine.Verdict, error) {
 	known, err := j.check(rec)
 	if err != nil {
 		return nil, err
@@ -70,13 +65,13 @@ func (j *Judge) judge(ctx context.Context, rec *recording.Recording, turn host.T
 	return j.replay(ctx, rec, known, turn)
 }
 
-func (j *Judge) check(rec *recording.Recording) (Exercise, error) {
+func (j *Judge) check(rec *recording.Recording) (engine.Exercise, error) {
 	exercises, err := j.known(rec.Lab)
 	if err != nil {
-		return Exercise{}, verdict.Refuse(verdict.CodeWrongLab, "%v", err)
+		return engine.Exercise{}, verdict.Refuse(verdict.CodeWrongLab, "%v", err)
 	}
 	if rec.Exercise == nil {
-		return Exercise{}, verdict.Refuse(verdict.CodeNoExercise,
+		return engine.Exercise{}, verdict.Refuse(verdict.CodeNoExercise,
 			"exercise: the recording has no exercise, so there is nothing to grade")
 	}
 	return checkExercise(rec, exercises)
@@ -84,23 +79,23 @@ func (j *Judge) check(rec *recording.Recording) (Exercise, error) {
 
 // checkExercise holds the recording to an exercise of ours, whole: a recording
 // carries the conditions it was judged by, and could carry easier ones.
-func checkExercise(rec *recording.Recording, exercises []Exercise) (Exercise, error) {
+func checkExercise(rec *recording.Recording, exercises []engine.Exercise) (engine.Exercise, error) {
 	known, err := find(rec.Exercise, exercises)
 	if err != nil {
-		return Exercise{}, err
+		return engine.Exercise{}, err
 	}
 	if err := checkInputs(rec, known); err != nil {
-		return Exercise{}, err
+		return engine.Exercise{}, err
 	}
 	if !sameWorld(rec.World, known.Spec.World, released.HostOf(rec.Lab).Epoch) {
-		return Exercise{}, verdict.Refuse(verdict.CodeUnknownExercise,
+		return engine.Exercise{}, verdict.Refuse(verdict.CodeUnknownExercise,
 			"world: the recorded cluster configuration does not match exercise %q", known.Spec.ID)
 	}
 	return known, nil
 }
 
 // find gives the exercise, or the variant of one, that a recording names.
-func find(named *recording.Exercise, exercises []Exercise) (Exercise, error) {
+func find(named *recording.Exercise, exercises []engine.Exercise) (engine.Exercise, error) {
 	first := ""
 	for _, e := range exercises {
 		if e.Spec.ID != named.ID {
@@ -112,14 +107,14 @@ func find(named *recording.Exercise, exercises []Exercise) (Exercise, error) {
 		first = cmp.Or(first, e.SHA256)
 	}
 	if first == "" {
-		return Exercise{}, verdict.Refuse(verdict.CodeUnknownExercise, "exercise.id: unknown exercise %.40q", named.ID)
+		return engine.Exercise{}, verdict.Refuse(verdict.CodeUnknownExercise, "exercise.id: unknown exercise %.40q", named.ID)
 	}
-	return Exercise{}, verdict.Refuse(verdict.CodeUnknownExercise,
+	return engine.Exercise{}, verdict.Refuse(verdict.CodeUnknownExercise,
 		"exercise.sha256: the recording uses a different version of %q (%.12s…) than the grader (%.12s…)",
 		named.ID, named.SHA256, first)
 }
 
-func checkInputs(rec *recording.Recording, known Exercise) error {
+func checkInputs(rec *recording.Recording, known engine.Exercise) error {
 	loaded := 0
 	for i, in := range rec.Inputs {
 		var input struct {
@@ -175,15 +170,15 @@ func withDefaults(w recording.World, epoch string) recording.World {
 	return w
 }
 
-func (j *Judge) replay(ctx context.Context, rec *recording.Recording, known Exercise, turn host.Turns) (*Verdict, error) {
-	follower := Follow(known.Spec)
+func (j *Judge) replay(ctx context.Context, rec *recording.Recording, known engine.Exercise, turn engine.Turns) (*engine.Verdict, error) {
+	follower := engine.Follow(known.Spec)
 	if revealed(rec) {
 		follower.Report.Reveal()
 	}
 	if err := j.engine.Ready(ctx, rec.Lab); err != nil {
 		return nil, err
 	}
-	options := host.Options{MemoryLimitBytes: j.limits.MemoryBytes, Memory: j.limits.Memory, OnEvent: follower.See, Turns: turn}
+	options := engine.Options{MemoryLimitBytes: j.limits.MemoryBytes, Memory: j.limits.Memory, OnEvent: follower.See, Turns: turn}
 	if j.limits.Early {
 		options.Enough = func() bool { return follower.Done }
 	}
@@ -216,29 +211,29 @@ func revealed(rec *recording.Recording) bool {
 const memoryPause = 30 * time.Second
 
 func (j *Judge) explain(ctx context.Context, err error) error {
-	var crash *host.Crash
-	var refused *host.Refused
-	var otherLab *host.OtherLab
-	var vanished *labs.Unknown // the lab was ready a moment ago, so its source has failed
+	var crash *engine.Crash
+	var refused *engine.Refused
+	var otherLab *engine.OtherLab
+	var vanished *engine.UnknownLab // the lab was ready a moment ago, so its source has failed
 	switch {
 	case errors.As(err, &otherLab):
 		return verdict.Refuse(verdict.CodeWrongLab, "%v", err)
-	case errors.Is(err, host.ErrDeadline):
+	case errors.Is(err, engine.ErrDeadline):
 		return &verdict.Error{Code: verdict.CodeTimeLimit, Message: fmt.Sprintf("the replay took more than %s; try "+
 			"again when the server is less busy, or use `quorumlab grade`, which has no limit", j.limits.Wall)}
-	case errors.Is(err, host.ErrMemory):
+	case errors.Is(err, engine.ErrMemory):
 		return &verdict.Error{Code: verdict.CodeBusy, Message: "this server has no memory left for the run; try again when it is less busy, or use `quorumlab grade`", RetryAfter: memoryPause}
 	case errors.As(err, &crash):
 		return verdict.Refuse(verdict.CodeCrash, "the lab crashes when this recording is replayed: %s", crash.Text)
 	case errors.As(err, &refused):
 		return verdict.Refuse(verdict.CodeBadRecording, "the lab rejected this recording: %s", refused.Text)
-	case errors.Is(err, turns.ErrLong):
+	case errors.Is(err, ErrLong):
 		return &verdict.Error{Code: verdict.CodeTimeLimit, Message: "the replay was stopped because it is slow and " +
 			"other requests are waiting; try again when the server is less busy, or use `quorumlab grade`, which " +
 			"has no limit"}
-	case errors.Is(err, turns.ErrFull):
+	case errors.Is(err, ErrFull):
 		return ErrBusy
-	case ctx.Err() != nil, errors.Is(err, host.ErrEngine), errors.As(err, &vanished):
+	case ctx.Err() != nil, errors.Is(err, engine.ErrEngine), errors.As(err, &vanished):
 		return err
 	}
 	return verdict.Refuse(verdict.CodeBadRecording, "%v", err)

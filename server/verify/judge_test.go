@@ -1,4 +1,4 @@
-package judge
+package verify
 
 import (
 	"context"
@@ -11,24 +11,22 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/labs"
-	"quorumlab/server/turns"
-	"quorumlab/server/verdict"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify/verdict"
 )
 
 var lab = strings.Repeat("ab", 32)
 
-// engine is a lab whose history is given.
-type engine struct {
+// fakeEngine is a lab whose history is given.
+type fakeEngine struct {
 	lines []string
 	err   error
 	wait  chan struct{} // a replay begins by a send and ends by a second one
 }
 
-func (e engine) Ready(context.Context, string) error { return nil }
+func (e fakeEngine) Ready(context.Context, string) error { return nil }
 
-func (e engine) Replay(_ context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error) {
+func (e fakeEngine) Replay(_ context.Context, rec *recording.Recording, opts engine.Options) (*engine.Result, error) {
 	if e.wait != nil {
 		e.wait <- struct{}{}
 		e.wait <- struct{}{}
@@ -41,15 +39,15 @@ func (e engine) Replay(_ context.Context, rec *recording.Recording, opts host.Op
 		opts.OnEvent([]byte(line))
 		seen++
 	}
-	return &host.Result{Lab: lab, Ticks: rec.Ticks, Events: seen, Hash: "h"}, e.err
+	return &engine.Result{Lab: lab, Ticks: rec.Ticks, Events: seen, Hash: "h"}, e.err
 }
 
 const spec = `{"id":"kill","title":"Kill <it>","world":{"members":3},"steps":[` +
 	`{"id":"down","title":"Down","until":"True","points":1},{"id":"write","title":"Write","until":"True","points":2}]}`
 
 // knowing has exercises for one lab.
-func knowing(exercises ...Exercise) Known {
-	return func(of string) ([]Exercise, error) {
+func knowing(exercises ...engine.Exercise) Known {
+	return func(of string) ([]engine.Exercise, error) {
 		if of != lab {
 			return nil, errors.New("lab: another lab")
 		}
@@ -57,7 +55,7 @@ func knowing(exercises ...Exercise) Known {
 	}
 }
 
-var known = Exercise{SHA256: strings.Repeat("cd", 32), JSON: []byte(spec), Spec: parse(spec)}
+var known = engine.Exercise{SHA256: strings.Repeat("cd", 32), JSON: []byte(spec), Spec: parse(spec)}
 
 func parse(text string) *grader.Spec {
 	parsed, err := grader.Parse([]byte(text))
@@ -91,7 +89,7 @@ var history = []string{
 }
 
 func TestVerdictOfAnUnfinishedRun(t *testing.T) {
-	v, err := New(engine{lines: history}, knowing(known), Limits{}).Judge(context.Background(), record(t, nil))
+	v, err := New(fakeEngine{lines: history}, knowing(known), Limits{}).Judge(context.Background(), record(t, nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -105,9 +103,9 @@ func TestVerdictOfAnUnfinishedRun(t *testing.T) {
 
 // TestEveryVariantIsKnown: a page hands out the first, --learner any of them.
 func TestEveryVariantIsKnown(t *testing.T) {
-	other := Exercise{SHA256: strings.Repeat("ef", 32), JSON: []byte(strings.Replace(spec, "Kill <it>", "Kill her", 1)), Spec: parse(spec)}
-	for _, variants := range [][]Exercise{{known, other}, {other, known}} {
-		v, err := New(engine{lines: history}, knowing(variants...), Limits{}).Judge(context.Background(), record(t, nil))
+	other := engine.Exercise{SHA256: strings.Repeat("ef", 32), JSON: []byte(strings.Replace(spec, "Kill <it>", "Kill her", 1)), Spec: parse(spec)}
+	for _, variants := range [][]engine.Exercise{{known, other}, {other, known}} {
+		v, err := New(fakeEngine{lines: history}, knowing(variants...), Limits{}).Judge(context.Background(), record(t, nil))
 		if err != nil || v.ExerciseSHA256 != known.SHA256 || v.Title != "Kill <it>" {
 			t.Errorf("got %+v, %v", v, err)
 		}
@@ -119,11 +117,11 @@ func TestVerdictOfTheGrader(t *testing.T) {
 		`{"t":6000000,"type":"step","step":"write","state":"passed","at":6000000}`,
 		`{"t":6000000,"type":"verdict","passed":true,"points":3,"of":3,"seconds":6,"commands":2,"unavailableMs":1200}`,
 		`{"t":7000000,"type":"command","session":1,"text":"ls"}`)
-	whole, err := New(engine{lines: lines}, knowing(known), Limits{}).Judge(context.Background(), record(t, nil))
+	whole, err := New(fakeEngine{lines: lines}, knowing(known), Limits{}).Judge(context.Background(), record(t, nil))
 	if err != nil || whole.Events != len(lines) {
 		t.Errorf("without a limit: %+v, %v", whole, err)
 	}
-	v, err := New(engine{lines: lines}, knowing(known), Limits{Early: true}).Judge(context.Background(), record(t, nil))
+	v, err := New(fakeEngine{lines: lines}, knowing(known), Limits{Early: true}).Judge(context.Background(), record(t, nil))
 	if err != nil || !v.Passed || v.Points != 3 || v.SecondsTaken != 6 || v.UnavailableMs != 1200 || v.StopsAt() != "" {
 		t.Errorf("got %+v, %v", v, err)
 	}
@@ -136,26 +134,26 @@ func TestRefusals(t *testing.T) {
 	for _, test := range []struct {
 		name          string
 		change        func(*recording.Recording)
-		engine        engine
+		engine        fakeEngine
 		code, message string
 		definite      bool
 	}{
-		{"another lab", func(r *recording.Recording) { r.Lab = strings.Repeat("00", 32) }, engine{}, "wrong-lab", "another lab", true},
-		{"no exercise", func(r *recording.Recording) { r.Exercise = nil }, engine{}, "no-exercise", "nothing to grade", true},
-		{"unknown", func(r *recording.Recording) { r.Exercise.ID = "other" }, engine{}, "unknown-exercise", `unknown exercise "other"`, true},
-		{"changed", func(r *recording.Recording) { r.Exercise.SHA256 = lab }, engine{}, "unknown-exercise", "a different version", true},
-		{"not loaded", func(r *recording.Recording) { r.Inputs = nil }, engine{}, "no-exercise", "once, at tick 0, not 0 times", true},
+		{"another lab", func(r *recording.Recording) { r.Lab = strings.Repeat("00", 32) }, fakeEngine{}, "wrong-lab", "another lab", true},
+		{"no exercise", func(r *recording.Recording) { r.Exercise = nil }, fakeEngine{}, "no-exercise", "nothing to grade", true},
+		{"unknown", func(r *recording.Recording) { r.Exercise.ID = "other" }, fakeEngine{}, "unknown-exercise", `unknown exercise "other"`, true},
+		{"changed", func(r *recording.Recording) { r.Exercise.SHA256 = lab }, fakeEngine{}, "unknown-exercise", "a different version", true},
+		{"not loaded", func(r *recording.Recording) { r.Inputs = nil }, fakeEngine{}, "no-exercise", "once, at tick 0, not 0 times", true},
 		{"traced", func(r *recording.Recording) {
 			r.Inputs[0].Data = append([]byte(`{"trace":true,`), r.Inputs[0].Data[1:]...)
-		}, engine{}, "bad-recording", "a traced run", true},
-		{"loaded twice", func(r *recording.Recording) { r.Inputs = append(r.Inputs, r.Inputs[0]) }, engine{}, "no-exercise", "not 2 times", true},
+		}, fakeEngine{}, "bad-recording", "a traced run", true},
+		{"loaded twice", func(r *recording.Recording) { r.Inputs = append(r.Inputs, r.Inputs[0]) }, fakeEngine{}, "no-exercise", "not 2 times", true},
 		{"easier conditions", func(r *recording.Recording) {
 			r.Inputs[0].Data = json.RawMessage(strings.Replace(string(r.Inputs[0].Data), `"points":1`, `"points":9`, 1))
-		}, engine{}, "unknown-exercise", "inputs[0]: the recorded exercise does not match", true},
-		{"another world", func(r *recording.Recording) { r.World.Members = 1 }, engine{}, "unknown-exercise", "world:", true},
-		{"crash", nil, engine{err: &host.Crash{Text: "panic: x\n\nstack"}}, "crash", "panic: x", true},
-		{"deadline", nil, engine{err: host.ErrDeadline}, "time-limit", "more than 1m0s", false},
-		{"no exercise event", nil, engine{}, "no-exercise", "rejected the exercise", true},
+		}, fakeEngine{}, "unknown-exercise", "inputs[0]: the recorded exercise does not match", true},
+		{"another world", func(r *recording.Recording) { r.World.Members = 1 }, fakeEngine{}, "unknown-exercise", "world:", true},
+		{"crash", nil, fakeEngine{err: &engine.Crash{Text: "panic: x\n\nstack"}}, "crash", "panic: x", true},
+		{"deadline", nil, fakeEngine{err: engine.ErrDeadline}, "time-limit", "more than 1m0s", false},
+		{"no exercise event", nil, fakeEngine{}, "no-exercise", "rejected the exercise", true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			j := New(test.engine, knowing(known), Limits{Wall: time.Minute})
@@ -170,7 +168,7 @@ func TestRefusals(t *testing.T) {
 
 func TestViolationsCost(t *testing.T) {
 	lines := append(history[:5:5], `{"t":5000000,"type":"violation","text":"Too many","seen":"two down","points":1}`)
-	v, err := New(engine{lines: lines}, knowing(known), Limits{}).Judge(context.Background(), record(t, nil))
+	v, err := New(fakeEngine{lines: lines}, knowing(known), Limits{}).Judge(context.Background(), record(t, nil))
 	if err != nil || v.Points != 0 || len(v.Violations) != 1 {
 		t.Errorf("got %+v, %v", v, err)
 	}
@@ -179,8 +177,8 @@ func TestViolationsCost(t *testing.T) {
 func TestTurnsAreLimited(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) { // a millisecond is long enough for whoever has a turn
 		wait := make(chan struct{})
-		queue := turns.New(turns.Limits{Cores: 1}, time.Now)
-		j := New(engine{lines: history, wait: wait}, knowing(known), Limits{Patience: time.Millisecond}).Queue(queue)
+		queue := NewQueue(QueueLimits{Cores: 1}, time.Now)
+		j := New(fakeEngine{lines: history, wait: wait}, knowing(known), Limits{Patience: time.Millisecond}).Queue(queue)
 		decoded := 0
 		decode := func() (*recording.Recording, error) { decoded++; return record(t, nil), nil }
 		done := make(chan error)
@@ -205,15 +203,15 @@ func TestRevealedSolutionEarnsNothing(t *testing.T) {
 	rec := record(t, func(r *recording.Recording) {
 		r.Inputs = append(r.Inputs, recording.Input{Tick: 3, Data: json.RawMessage(`{"type":"reveal"}`)})
 	})
-	v, err := New(engine{lines: history}, knowing(known), Limits{}).Judge(context.Background(), rec)
+	v, err := New(fakeEngine{lines: history}, knowing(known), Limits{}).Judge(context.Background(), rec)
 	if err != nil || v.Points != 0 || !v.Revealed {
 		t.Errorf("got %+v, %v", v, err)
 	}
 }
 
 func TestTheServersProblemsDoNotRejectARecording(t *testing.T) {
-	for _, cause := range []error{host.ErrDeadline, host.ErrMemory, host.ErrEngine, turns.ErrLong, &labs.Unknown{Lab: lab}} {
-		_, err := New(engine{err: cause}, knowing(known), Limits{}).Judge(t.Context(), record(t, func(*recording.Recording) {}))
+	for _, cause := range []error{engine.ErrDeadline, engine.ErrMemory, engine.ErrEngine, ErrLong, &engine.UnknownLab{Lab: lab}} {
+		_, err := New(fakeEngine{err: cause}, knowing(known), Limits{}).Judge(t.Context(), record(t, func(*recording.Recording) {}))
 		if refusal, ok := errors.AsType[*verdict.Error](err); err == nil || ok && refusal.Definite {
 			t.Errorf("%T: got %#v", cause, err)
 		}

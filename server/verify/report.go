@@ -1,5 +1,4 @@
-// Package gradereport prints the result of a graded run as text, JSON or CSV.
-package gradereport
+package verify
 
 import (
 	"cmp"
@@ -11,22 +10,23 @@ import (
 	"time"
 
 	"quorumlab/grader"
-	"quorumlab/internal/plainjson"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/safecsv"
-	"quorumlab/server/judge"
-	"quorumlab/server/verdict"
+	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify/verdict"
 )
 
-// Result is one recording with what came of it.
-type Result struct {
-	File    string         `json:"file"`
-	Verdict *judge.Verdict `json:"verdict,omitempty"`
-	Error   string         `json:"error,omitempty"`
-	Code    string         `json:"code,omitempty"` // of the error
+// This file prints the result of a graded run as text, JSON or CSV.
+
+// Graded is one recording with what came of it.
+type Graded struct {
+	File    string          `json:"file"`
+	Verdict *engine.Verdict `json:"verdict,omitempty"`
+	Error   string          `json:"error,omitempty"`
+	Code    string          `json:"code,omitempty"` // of the error
 }
 
-func (g *Result) Passed() bool { return g.Verdict != nil && g.Verdict.Passed }
+func (g *Graded) Passed() bool { return g.Verdict != nil && g.Verdict.Passed }
 
 // Printer prints results as text, JSON or CSV.
 type Printer struct {
@@ -34,11 +34,11 @@ type Printer struct {
 	lines int // of CSV so far
 }
 
-func (g *Printer) PrintJSON(r *Result) error {
-	return plainjson.Write(g.Out, r)
+func (g *Printer) PrintJSON(r *Graded) error {
+	return readable.WriteJSON(g.Out, r)
 }
 
-func (g *Printer) PrintCSV(r *Result) error {
+func (g *Printer) PrintCSV(r *Graded) error {
 	var rows [][]string
 	if g.lines == 0 {
 		rows = append(rows, []string{
@@ -54,10 +54,10 @@ func (g *Printer) PrintCSV(r *Result) error {
 			strconv.FormatBool(v.Revealed), v.StopsAt(), "",
 		}
 	}
-	return safecsv.Write(g.Out, safecsv.Plain, append(rows, row)...)
+	return readable.WriteCSV(g.Out, readable.Plain, append(rows, row)...)
 }
 
-func (g *Printer) Print(r *Result) error {
+func (g *Printer) Print(r *Graded) error {
 	v := r.Verdict
 	if v == nil {
 		hint := ""

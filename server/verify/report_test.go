@@ -1,11 +1,11 @@
-package gradereport
+package verify
 
 import (
 	"strings"
 	"testing"
 
 	"quorumlab/grader"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 func TestBrokenRuleIsReportedOnceAndAsARule(t *testing.T) {
@@ -17,7 +17,7 @@ func TestBrokenRuleIsReportedOnceAndAsARule(t *testing.T) {
 		}
 		v := grader.Verdict{Steps: []grader.StepReport{step}, Violations: violations}
 		var out strings.Builder
-		if err := (&Printer{Out: &out}).Print(&Result{Verdict: &judge.Verdict{Verdict: v}}); err != nil {
+		if err := (&Printer{Out: &out}).Print(&Graded{Verdict: &engine.Verdict{Verdict: v}}); err != nil {
 			t.Fatal(err)
 		}
 		want := "cannot pass while a rule is broken\n  rule      2.00 s  " + rule + "\n"
@@ -30,7 +30,7 @@ func TestBrokenRuleIsReportedOnceAndAsARule(t *testing.T) {
 // Learners name the files that they submit, and an error can quote their content.
 func TestCSVHasNoFormulas(t *testing.T) {
 	var out strings.Builder
-	if err := (&Printer{Out: &out}).PrintCSV(&Result{File: "=1+1.json", Error: "unknown x;@A1\n=2"}); err != nil {
+	if err := (&Printer{Out: &out}).PrintCSV(&Graded{File: "=1+1.json", Error: "unknown x;@A1\n=2"}); err != nil {
 		t.Fatal(err)
 	}
 	if want := "error\n'=1+1.json,,false,0,,,,,,,unknown x;'@A1 =2\n"; !strings.HasSuffix(out.String(), want) {

@@ -1,4 +1,4 @@
-package gradereport
+package verify
 
 import (
 	"regexp"
@@ -6,15 +6,15 @@ import (
 	"testing"
 
 	"quorumlab/grader"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 func TestWhyDoesNotFollowAPassedStep(t *testing.T) {
-	verdict := &judge.Verdict{}
+	verdict := &engine.Verdict{}
 	verdict.Explanation = "m1 is down"
 	verdict.Steps = []grader.StepReport{{Title: "First", State: grader.Failed}, {Title: "Second", State: grader.Passed}}
 	var out strings.Builder
-	_ = (&Printer{Out: &out}).Print(&Result{File: "Result", Verdict: verdict})
+	_ = (&Printer{Out: &out}).Print(&Graded{File: "Result", Verdict: verdict})
 	got := regexp.MustCompile(`First|Why|Second`).FindAllString(out.String(), -1)
 	if strings.Join(got, " ") != "First Why Second" {
 		t.Errorf("the explanation is misplaced:\n%s", &out)

@@ -1,8 +1,4 @@
-// Package turns shares a machine's cores between clients whose work may take
-// long. Everybody who asks gets a place in the queue; a client that has computed
-// much goes after one that has computed little, and work that lasts gives its
-// core away now and then while others wait.
-package turns
+package verify
 
 import (
 	"cmp"
@@ -14,8 +10,13 @@ import (
 	"time"
 )
 
-// Limits bound a queue.
-type Limits struct {
+// This file shares a machine's cores between clients whose work may take
+// long. Everybody who asks gets a place in the queue; a client that has computed
+// much goes after one that has computed little, and work that lasts gives its
+// core away now and then while others wait.
+
+// QueueLimits bound a queue.
+type QueueLimits struct {
 	Cores   int           // works that compute at once; zero is one
 	Begun   int           // works that have had a turn and are not done, which hold memory; at least Cores
 	Waiting int           // works that have a place in the queue; zero is any number
@@ -42,7 +43,7 @@ var (
 
 // Queue gives out turns. Safe for concurrent use.
 type Queue struct {
-	limits Limits
+	limits QueueLimits
 	now    func() time.Time
 
 	mu      sync.Mutex
@@ -65,8 +66,8 @@ type client struct {
 // remembered is how long it counts against a client what it has computed.
 const remembered = 10 * time.Minute
 
-// New makes a queue; now is the clock it measures with, time.Now.
-func New(limits Limits, now func() time.Time) *Queue {
+// NewQueue makes a queue; now is the clock it measures with, time.Now.
+func NewQueue(limits QueueLimits, now func() time.Time) *Queue {
 	limits.Cores = max(limits.Cores, 1)
 	limits.Begun = max(limits.Begun, limits.Cores)
 	return &Queue{limits: limits, now: now, clients: map[string]*client{}}

@@ -1,4 +1,4 @@
-package turns
+package verify
 
 import (
 	"context"
@@ -21,11 +21,11 @@ type work struct {
 }
 
 // run lets works compute in a queue, in virtual time.
-func run(t *testing.T, limits Limits, works []*work) {
+func run(t *testing.T, limits QueueLimits, works []*work) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		begin := time.Now()
-		q := New(limits, time.Now)
+		q := NewQueue(limits, time.Now)
 		var all sync.WaitGroup
 		for _, w := range works {
 			all.Go(func() {
@@ -60,7 +60,7 @@ func (w *work) compute(ctx context.Context, q *Queue) error {
 	return nil
 }
 
-var limits = Limits{Cores: 2, Begun: 8, Slice: 5 * time.Second, Long: 30 * time.Second}
+var limits = QueueLimits{Cores: 2, Begun: 8, Slice: 5 * time.Second, Long: 30 * time.Second}
 
 // One client's endless work keeps nobody waiting for long.
 func TestEndlessWorkOfOneClient(t *testing.T) {
@@ -111,7 +111,7 @@ func TestShortWorkIsNotInterrupted(t *testing.T) {
 
 func TestNobodyWaitsForEver(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		q := New(Limits{Waiting: 1}, time.Now)
+		q := NewQueue(QueueLimits{Waiting: 1}, time.Now)
 		first, err := q.Take(t.Context(), "a")
 		if err != nil {
 			t.Fatal(err)
@@ -149,7 +149,7 @@ func TestGuaranteedWorkFinishesDespiteABacklog(t *testing.T) {
 			client: fmt.Sprint("class ", i), after: time.Duration(2+i) * time.Second, computes: time.Second,
 		})
 	}
-	run(t, Limits{Cores: 1, Begun: 2, Slice: limits.Slice, Long: limits.Long, Guaranteed: "class "}, works)
+	run(t, QueueLimits{Cores: 1, Begun: 2, Slice: limits.Slice, Long: limits.Long, Guaranteed: "class "}, works)
 	if long.err != nil || long.done > 3*time.Minute {
 		t.Errorf("the long work ended after %s with %v", long.done, long.err)
 	}

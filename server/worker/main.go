@@ -7,6 +7,8 @@
 // neither.
 //
 // This is the only package that imports github.com/syumai/workers.
+//
+// May import: server.
 package main
 
 import (

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/personname"
+	"quorumlab/server/workshop/personname"
 )
 
 // ErrNotAdmitted keeps a second name from rehearsing the exam, and a typed name from using up a classmate's attempt.

@@ -3,7 +3,7 @@ package workshop
 import (
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // ErrCertificateScore rejects a required score that is out of range.

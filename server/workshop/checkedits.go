@@ -6,9 +6,9 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/lab/condition"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/lab/observe/condition"
 )
 
 // CheckEdit replaces a phrase in the condition and the check script of one step.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/grader"
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // RunCorrection is what corrections have done to a run's result.

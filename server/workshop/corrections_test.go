@@ -9,7 +9,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 func TestReplaceText(t *testing.T) {

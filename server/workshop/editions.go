@@ -4,8 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
 )
 

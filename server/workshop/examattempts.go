@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // Limits of the exam settings.

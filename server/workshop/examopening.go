@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // ExamDates returns the dates of the exam's section.

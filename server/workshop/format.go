@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // Count writes a number with a noun in the singular or the plural.

@@ -3,8 +3,8 @@ package workshop
 import (
 	"encoding/json"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/sheet"
 )
 
 // Row is somebody in a workshop, with a cell for each of its tasks.

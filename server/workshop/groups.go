@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/sheet"
 )
 
 // MaxGroupDates is how many sets of dates a workshop's groups can have in total.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/sheet"
 )
 
 // SolutionHelp names the solution among the help that a learner has opened.

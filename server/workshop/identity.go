@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/sheet"
 )
 
 // LMSIssuerPrefix keeps the users of an LMS apart from those of an identity provider with the same issuer.

@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 )
 
 // MaxIncidents is how many incidents of one item a learner can get. It bounds the search for a run's incident.

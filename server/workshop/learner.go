@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/personname"
+	"quorumlab/server/workshop/personname"
 )
 
 // Learner is a person in a workshop.

@@ -6,7 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/sheet"
 )
 
 // The limits of live teaching. Lengths are in characters. docs/teach/live.md lists them.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // WholeWorkshop is the unit of an LMS activity that opens the learner's list, and whose grade is the total.

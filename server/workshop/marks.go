@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/sheet"
 )
 
 // Mark is a grade override.

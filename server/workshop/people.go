@@ -1,6 +1,6 @@
 package workshop
 
-import "quorumlab/server/internal/workshop/sheet"
+import "quorumlab/server/workshop/sheet"
 
 // MaxName is the longest name, in characters.
 const MaxName = 80

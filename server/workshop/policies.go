@@ -3,7 +3,7 @@ package workshop
 import (
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // cellKey identifies one person's work on one item.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/sheet"
 )
 
 // CompareRoster plans an import. people must include the deleted ones, so that it can skip and name them.

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop/sheet"
 )
 
 func TestAnImportSkipsDeletedPeopleWithMisreadNames(t *testing.T) {

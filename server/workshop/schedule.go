@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // ShiftDates moves all dates equally, so that the earliest becomes start. A zero start clears them.

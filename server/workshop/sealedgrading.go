@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // RunRole is the place of a submission in a sealed task. Other submissions have none. The values are stored.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // In a sealed exam, each task has one main run per attempt, which only grows. Browsers upload runs under any number of

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 var noon = time.Date(2030, 1, 7, 12, 0, 0, 0, time.UTC)

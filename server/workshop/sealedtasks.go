@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/exercises"
 )
 
 // Limits of a sealed exam.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // Verification returns how far the server is with the latest work on an item.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // A run's handicap is how long shorter runs that arrive after it may overtake it.

@@ -3,7 +3,7 @@ package workshop
 import (
 	"slices"
 
-	"quorumlab/server/internal/scoring"
+	"quorumlab/server/workshop/scoring"
 )
 
 // Part is what has a subtotal and a weight: a section, the exercises outside sections, or the exam. The exam is not

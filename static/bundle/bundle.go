@@ -1,6 +1,8 @@
 // Package bundle turns the TypeScript of static/src into files that
 // Node runs. It is esbuild's Go API with this project's settings;
 // nothing but Go is needed to build the site.
+//
+// May import: nothing.
 package bundle
 
 import (

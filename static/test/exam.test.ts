@@ -92,7 +92,7 @@ test("a sealed page hears everything but the grader; the exam hears that too, al
 });
 
 test("an exercise that is somebody's own is the same as in Go", () => {
-  const vectors = JSON.parse(readFileSync("exercises/testdata/personal.json", "utf8")) as { exercise: string; learner: string; variants: number; variant: number; seed: number }[];
+  const vectors = JSON.parse(readFileSync("internal/course/exercises/testdata/personal.json", "utf8")) as { exercise: string; learner: string; variants: number; variant: number; seed: number }[];
   for (const { exercise, learner, variants, variant, seed } of vectors) {
     assert.deepEqual(personal(exercise, learner, variants), { variant, seed });
   }

@@ -1,4 +1,4 @@
-// What judges runbooks on the page, held to what porcupine says of the same histories (server/prove/histories_test.go).
+// What judges runbooks on the page, held to what porcupine says of the same histories (server/verify/prove/histories_test.go).
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -28,7 +28,7 @@ for (const { name, history, is } of cases) {
 }
 
 test("150 histories are judged as porcupine judges them", () => {
-  const shared = JSON.parse(readFileSync("server/prove/testdata/histories.json", "utf8")) as { linearizable: boolean; operations: { kind: "put" | "get"; value: string; call: number; end?: number }[] }[];
+  const shared = JSON.parse(readFileSync("server/verify/prove/testdata/histories.json", "utf8")) as { linearizable: boolean; operations: { kind: "put" | "get"; value: string; call: number; end?: number }[] }[];
   const wrong = shared.filter(({ linearizable: expected, operations }) => {
     const history = operations.map((operation) => ({ ...operation, key: "k", end: operation.end ?? Infinity }));
     return (linearizable(history).is === "linearizable") !== expected;

@@ -10,7 +10,7 @@ import { transcriptOf } from "../src/page/oncall/transcript.ts";
 import { merge, nothing } from "../src/page/progress.ts";
 import { readFile, writeFile } from "../src/page/progressfile.ts";
 
-const { keys, vectors } = JSON.parse(readFileSync("exercises/testdata/incident-numbers.json", "utf8"));
+const { keys, vectors } = JSON.parse(readFileSync("internal/course/exercises/testdata/incident-numbers.json", "utf8"));
 
 const entry = (cause: string, rating: Rating, number = 1): Entry => ({ number, causes: [cause], rating });
 

@@ -1,6 +1,6 @@
 // Pictures of a workshop for the manual, in docs/pictures: `make pictures`. An argument names
 // another directory. The room is an example:
-// server/internal/workshop/store/example_room_test.go fills it.
+// server/workshop/store/example_room_test.go fills it.
 
 import { spawn, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
@@ -12,7 +12,7 @@ const { chromium } = createRequire(`${process.cwd()}/static/package.json`)("play
 const [folder] = process.argv.slice(2);
 const out = folder ?? "docs/pictures";
 const data = mkdtempSync(join(tmpdir(), "room-"));
-const filled = spawnSync("go", ["test", "-count=1", "-run", "TestExampleRoom", "./server/internal/workshop/store"], { stdio: "inherit", env: { ...process.env, QUORUMLAB_ROOM: data } });
+const filled = spawnSync("go", ["test", "-count=1", "-run", "TestExampleRoom", "./server/workshop/store"], { stdio: "inherit", env: { ...process.env, QUORUMLAB_ROOM: data } });
 if (filled.status !== 0) {
   process.exit(1);
 }

@@ -39,7 +39,7 @@ function launch(browser: Shelves, core: object = {}, suspended = "", course = tr
 }
 
 test("the largest course that the packager accepts fits into suspend_data", () => {
-  const [, limit] = /MaxSteps = (\d+)/.exec(readFileSync("server/internal/scorm/scorm.go", "utf8")) ?? [];
+  const [, limit] = /MaxSteps = (\d+)/.exec(readFileSync("server/site/build/scorm.go", "utf8")) ?? [];
   const { steps } = trackOf(...Array.from({ length: Number(limit) }, (_, i) => `a-long-name-of-an-exercise-${i}`));
   const text = encode({ attempt: newAttempt(), done: steps });
   assert.ok(steps.length > 0 && text.length <= 4096, `${text.length} characters`);

@@ -186,7 +186,7 @@ test("the sandbox reads sites as the command line does", () => {
 });
 
 test("names and times can be typed as people write them", () => {
-  const times = JSON.parse(readFileSync("internal/sitespec/testdata/times.json", "utf8"));
+  const times = JSON.parse(readFileSync("internal/layout/sitespec/testdata/times.json", "utf8"));
   for (const [typed, want] of Object.entries(times)) {
     assert.equal(parseMillis(typed), want ?? NaN, typed);
   }

@@ -15,7 +15,7 @@ const { isSnapshot, readRecording } = await import("../src/page/share/files.ts")
 const { summaryOf } = await import("../src/page/snapshots/summary.ts");
 
 const bytes = new Uint8Array(400_000).map((_, i) => i * 7);
-const SNAPSHOT = "lab/snapfile/testdata/13b49b9a.db";
+const SNAPSHOT = "lab/etcd/snapfile/testdata/13b49b9a.db";
 const snapshot = readFileSync(SNAPSHOT);
 const tools = new WebAssembly.Module(readFileSync("dist/tools.wasm"));
 
@@ -102,7 +102,7 @@ test("without tools.wasm, a database opens and an archive does not", () => {
 
 test("snapshots and recordings are told apart by their content, also inside gzip", async () => {
   const recording = Buffer.from(JSON.stringify({ format: 1, inputs: inputsOf(snapshot) }));
-  const zip = readFileSync("internal/unpack/testdata/zip64.zip");
+  const zip = readFileSync("internal/backup/testdata/zip64.zip");
   for (const file of [snapshot, tar({ "a.db": snapshot }), zip, recording]) {
     for (const form of [file, gzipSync(file)]) {
       assert.equal(await isSnapshot(new File([new Uint8Array(form)], "backup")), file !== recording);

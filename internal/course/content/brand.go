@@ -12,9 +12,8 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/content/internal/imagefile"
-	"quorumlab/internal/coursefs"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/courseyaml"
 )
 
 // BrandFile sets the name, logo and lessons of a site. It is next to the lesson directories.
@@ -88,7 +87,7 @@ func (b *Brand) readLogo(dir fs.FS, name string) error {
 	if name = path.Clean(name); !fs.ValidPath(name) || name == "." || strings.Contains(name, ":") {
 		return errors.New("expected a file in the directory of " + BrandFile)
 	}
-	file, err := imagefile.Read(dir, name)
+	file, err := readImageFile(dir, name)
 	if err != nil {
 		return err
 	}

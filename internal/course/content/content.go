@@ -7,19 +7,17 @@
 package content
 
 import (
-	"embed"
 	"fmt"
 	"io/fs"
 	"path"
 	"regexp"
 	"slices"
+
+	builtin "quorumlab/content"
 )
 
-//go:embed */lesson.md reference/*.md procedures/*.md steps/*.md exam.md tracks.yaml
-var embedded embed.FS
-
 // Embedded is the folder of lessons that this build was made with.
-func Embedded() fs.FS { return embedded }
+func Embedded() fs.FS { return builtin.Lessons }
 
 // Lesson is one page of the course, ready to be put beside a lab.
 type Lesson struct {

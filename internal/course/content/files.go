@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/coursefs"
 )
 
 // TracksFile lists the tracks of a site. It is next to the lesson directories.

@@ -9,7 +9,7 @@ import (
 	"go.abhg.dev/goldmark/frontmatter"
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/courseyaml"
 )
 
 // rawYAML makes goldmark return the front matter as text, into a *[]byte.

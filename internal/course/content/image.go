@@ -14,8 +14,6 @@ import (
 
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/util"
-
-	"quorumlab/content/internal/imagefile"
 )
 
 // Image is a file that the site must publish for a lesson or a logo.
@@ -25,7 +23,7 @@ type Image struct {
 	Width, Height int // in CSS pixels
 }
 
-func publish(f *imagefile.File) Image {
+func publish(f *imageFile) Image {
 	sum := sha256.Sum256(f.Data)
 	return Image{fmt.Sprintf("/assets/figure-%x.%s", sum[:8], f.Format), f.Data, f.Width, f.Height}
 }
@@ -68,7 +66,7 @@ func (r *rendering) image(n *ast.Image) {
 }
 
 func (r *rendering) publishImage(n *ast.Image, line int, name string) {
-	file, err := imagefile.Read(r.dir, name)
+	file, err := readImageFile(r.dir, name)
 	if err != nil {
 		r.problem(line, "image %.80s: %v", n.Destination, err)
 		return

@@ -1,5 +1,4 @@
-// Package imagefile reads the images of a custom course, and makes them safe to publish on any host.
-package imagefile
+package content
 
 import (
 	"bytes"
@@ -15,20 +14,22 @@ import (
 	"strings"
 )
 
-// MaxBytes limits one file. Every visitor downloads every image for offline use.
-const MaxBytes = 2_000_000
+// The code in imagefile*.go reads the images of a custom course, and makes them safe to publish on any host.
+
+// maxImageBytes limits one file. Every visitor downloads every image for offline use.
+const maxImageBytes = 2_000_000
 
 var extensions = []string{".png", ".jpg", ".jpeg", ".gif", ".svg"}
 
-// File is an image as a site publishes it.
-type File struct {
+// imageFile is an image as a site publishes it.
+type imageFile struct {
 	Format        string // png, jpeg, gif or svg
 	Data          []byte
 	Width, Height int // as a browser displays it, in CSS pixels
 }
 
-// Read reads the image at a slash-separated path in dir. Its errors are for authors, and do not repeat the path.
-func Read(dir fs.FS, name string) (*File, error) {
+// readImageFile reads the image at a slash-separated path in dir. Its errors are for authors, and do not repeat the path.
+func readImageFile(dir fs.FS, name string) (*imageFile, error) {
 	extension := strings.ToLower(path.Ext(name))
 	if !slices.Contains(extensions, extension) {
 		return nil, errors.New("unsupported type: use PNG, JPEG, GIF or SVG")
@@ -47,7 +48,7 @@ func Read(dir fs.FS, name string) (*File, error) {
 	if format == "jpeg" && isSideways(data) {
 		config.Width, config.Height = config.Height, config.Width
 	}
-	return &File{format, data, config.Width, config.Height}, nil
+	return &imageFile{format, data, config.Width, config.Height}, nil
 }
 
 // readRegular refuses symbolic links, through which a course could publish files from elsewhere on the server.
@@ -63,8 +64,8 @@ func readRegular(dir fs.FS, name string) ([]byte, error) {
 			return nil, errors.New("symbolic links are not followed: copy the file instead")
 		case at == name && !info.Mode().IsRegular():
 			return nil, errors.New("not a regular file")
-		case at == name && info.Size() > MaxBytes:
-			return nil, fmt.Errorf("the file has %d bytes, and the limit is %d MB", info.Size(), MaxBytes/1_000_000)
+		case at == name && info.Size() > maxImageBytes:
+			return nil, fmt.Errorf("the file has %d bytes, and the limit is %d MB", info.Size(), maxImageBytes/1_000_000)
 		}
 	}
 	return fs.ReadFile(dir, name)

@@ -1,4 +1,4 @@
-package imagefile
+package content
 
 import (
 	"bytes"
@@ -14,7 +14,7 @@ import (
 )
 
 // InSVG returns an SVG document of the given size that shows the image, centered and undistorted.
-func (f *File) InSVG(width, height int) []byte {
+func (f *imageFile) InSVG(width, height int) []byte {
 	media := "image/" + strings.Replace(f.Format, "svg", "svg+xml", 1)
 	return fmt.Appendf(nil, `<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %[1]d %[2]d">`+
 		`<image width="%[1]d" height="%[2]d" href="data:%s;base64,%s"/></svg>`,
@@ -24,7 +24,7 @@ func (f *File) InSVG(width, height int) []byte {
 // readSVG wraps the author's document in one of ours. A browser runs no script and loads no URL for an SVG that is
 // used as an image, so the result is harmless when it is opened directly, even on a host that sends no security
 // headers. A sanitizer would have to remove the embedded HTML that diagram editors write.
-func readSVG(data []byte) (*File, error) {
+func readSVG(data []byte) (*imageFile, error) {
 	attributes, err := rootAttributes(data)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func readSVG(data []byte) (*File, error) {
 	if !(min(width, height) > 0 && max(width, height) < 1e6) { // also rejects NaN
 		return nil, errors.New("the <svg> element needs a viewBox, or a width and a height")
 	}
-	f := &File{"svg", data, int(math.Ceil(width)), int(math.Ceil(height))}
+	f := &imageFile{"svg", data, int(math.Ceil(width)), int(math.Ceil(height))}
 	f.Data = f.InSVG(f.Width, f.Height)
 	return f, nil
 }

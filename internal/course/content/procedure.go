@@ -125,7 +125,7 @@ func withoutLabSections(source []byte) []byte {
 func stepCommands(names string) (string, error) {
 	var commands strings.Builder
 	for name := range strings.SplitSeq(names, ",") {
-		step, err := readStep(embedded, name)
+		step, err := readStep(Embedded(), name)
 		if err != nil {
 			return "", err
 		}

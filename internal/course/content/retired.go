@@ -1,14 +1,12 @@
 package content
 
 import (
-	_ "embed"
 	"sync"
 
 	"github.com/yuin/goldmark/text"
-)
 
-//go:embed retired-questions.md
-var retiredSource []byte
+	builtin "quorumlab/content"
+)
 
 // RetiredQuestions returns the questions that a release had in a built-in lesson, and that the lesson no longer asks.
 // Stored answers still refer to them, so the review and a workshop's results must be able to show them.
@@ -22,7 +20,7 @@ func RetiredQuestions(l *Lesson) []Question {
 // retiredByLesson reads the file, in which each heading is the ID of a lesson. It panics if the file has errors,
 // which the tests of this package rule out.
 var retiredByLesson = sync.OnceValue(func() map[string][]Question {
-	run := &rendering{file: "retired-questions.md", source: fillVersions(retiredSource)}
+	run := &rendering{file: "retired-questions.md", source: fillVersions(builtin.RetiredQuestions)}
 	run.collectQuestions(run.markdown(true).Parser().Parse(text.NewReader(run.source)))
 	if len(run.problems) > 0 {
 		panic(run.problems)

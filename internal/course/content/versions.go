@@ -1,18 +1,15 @@
 package content
 
 import (
-	_ "embed"
 	"regexp"
 	"sync"
 
 	"go.yaml.in/yaml/v4"
 
+	builtin "quorumlab/content"
 	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/recovery"
 )
-
-//go:embed versions.yaml
-var versionsFile []byte
 
 // Versions are the versions and dates that texts name, by their names.
 var Versions = sync.OnceValue(func() map[string]string {
@@ -25,7 +22,7 @@ var Versions = sync.OnceValue(func() map[string]string {
 		"script.version":      recovery.Version(),
 		"script.checksum":     recovery.SHA256(),
 	}
-	if err := yaml.Unmarshal(versionsFile, &versions); err != nil {
+	if err := yaml.Unmarshal(builtin.Versions, &versions); err != nil {
 		panic(err) // the file is part of the program
 	}
 	return versions

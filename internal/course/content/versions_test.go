@@ -27,7 +27,7 @@ func TestVersionsAreFilledIn(t *testing.T) {
 func TestVersionsStandOnce(t *testing.T) {
 	v := Versions()
 	current := []string{v["etcd.lab"], "v" + v["etcd.newest"] + " ", " " + v["etcd.newest"] + ".", " " + v["etcd.newest"] + " ", v["etcd.newest.out"], v["etcd.newest.kubeadm"], v["etcd.previous.from"]}
-	for _, folder := range []fs.FS{Embedded(), os.DirFS("../exercises")} {
+	for _, folder := range []fs.FS{Embedded(), os.DirFS("../../../exercises")} {
 		err := fs.WalkDir(folder, ".", func(file string, entry fs.DirEntry, err error) error {
 			if err != nil || entry.IsDir() || path.Ext(file) != ".md" || file == "README.md" || madeOfCommands(file) {
 				return err

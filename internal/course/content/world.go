@@ -1,15 +1,14 @@
-package play
+package content
 
 import (
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/internal/sitespec"
+	"quorumlab/internal/layout/sitespec"
 	"quorumlab/lab/recording"
 )
 
 // WorldOf is the world that a lesson's blocks run in: on its page, and here.
-func WorldOf(lesson *content.Lesson) recording.World {
+func WorldOf(lesson *Lesson) recording.World {
 	world := recording.World{Members: lesson.Members, Topology: lesson.Topology, Workers: lesson.Workers}
 	if lesson.TLS {
 		world.TLS = &recording.TLS{}

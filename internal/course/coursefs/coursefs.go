@@ -12,7 +12,7 @@ import (
 	"slices"
 
 	"quorumlab/internal/readable"
-	"quorumlab/internal/savedtext"
+	"quorumlab/internal/saved"
 )
 
 // Files with these extensions are decoded. A source file must be text, but a data file that is not stays as it is.
@@ -70,8 +70,8 @@ func (f files) ReadFile(name string) ([]byte, error) {
 	if !slices.Contains(sourceExtensions, path.Ext(name)) {
 		return data, nil
 	}
-	text, err := savedtext.Text(data)
-	if at, ok := errors.AsType[*savedtext.Error](err); ok {
+	text, err := saved.Text(data)
+	if at, ok := errors.AsType[*saved.TextError](err); ok {
 		return nil, fmt.Errorf("%s:%d: %s", file, at.Line, at.Cause)
 	} else if err != nil {
 		return nil, fmt.Errorf("%s: %w", file, err)
@@ -117,7 +117,7 @@ func CheckDir(dir string) error {
 
 // TextOrBytes decodes data if it is text in UTF-8 or UTF-16.
 func TextOrBytes(data []byte) []byte {
-	if text, err := savedtext.Text(data); err == nil {
+	if text, err := saved.Text(data); err == nil {
 		return text
 	}
 	return data

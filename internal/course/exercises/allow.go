@@ -7,8 +7,8 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"quorumlab/grader"
-	"quorumlab/internal/courseyaml"
-	"quorumlab/lab/damage"
+	"quorumlab/internal/course/courseyaml"
+	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
 )
 

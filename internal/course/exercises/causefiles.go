@@ -13,7 +13,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"quorumlab/grader"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/courseyaml"
 	"quorumlab/lab/recording"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/internal/shellparse"
+	"quorumlab/lab/machine/shellparse"
 )
 
 // ParseCheck parses a step's check script, and returns the errors for which an exercise with it would not load.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	builtin "quorumlab/exercises"
 	"quorumlab/grader"
 )
 
@@ -29,7 +30,7 @@ func newComposer(causes []*Exercise) *composer {
 	for _, e := range causes {
 		c.choices = append(c.choices, grader.Choice{ID: e.ID, Title: e.Title, Category: e.Cause.Category})
 	}
-	files, _ := fs.Glob(incidentFiles, "incidents/distractions/*.sh") // fails only for a malformed pattern
+	files, _ := fs.Glob(builtin.Incidents, "incidents/distractions/*.sh") // fails only for a malformed pattern
 	for _, file := range files {
 		summary, script, _ := strings.Cut(c.read(file), "\n")
 		c.distractions = append(c.distractions, grader.Distraction{Summary: strings.TrimPrefix(summary, "# "), Script: script})
@@ -38,7 +39,7 @@ func newComposer(causes []*Exercise) *composer {
 }
 
 func (c *composer) read(file string) string {
-	text, err := incidentFiles.ReadFile(file)
+	text, err := builtin.Incidents.ReadFile(file)
 	c.errs = append(c.errs, err)
 	return string(text)
 }

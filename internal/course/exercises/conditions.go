@@ -1,6 +1,6 @@
 package exercises
 
-import "quorumlab/lab/condition"
+import "quorumlab/lab/observe/condition"
 
 // conditions has the compiled conditions of one exercise, most of which are the same in all its variants.
 type conditions map[conditionKey]*condition.Condition

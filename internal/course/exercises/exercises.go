@@ -16,7 +16,6 @@ package exercises
 import (
 	"cmp"
 	"crypto/sha256"
-	"embed"
 	"encoding/hex"
 	"encoding/json"
 	"errors"
@@ -29,18 +28,16 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
+	builtin "quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/coursefs"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/courseyaml"
 	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
 )
 
-//go:embed */exercise.yaml */task.md */*.sh */*/*.sh */starter.go */solution.go
-var embedded embed.FS
-
 // Embedded is the folder of exercises that this build was made with.
-func Embedded() fs.FS { return embedded }
+func Embedded() fs.FS { return builtin.Folders }
 
 // Exercise is one folder, read and checked.
 type Exercise struct {
@@ -108,7 +105,7 @@ type Script struct {
 }
 
 // All returns the course's own exercises, by id.
-var All = sync.OnceValues(func() ([]*Exercise, error) { return Load(Folder{FS: embedded}) })
+var All = sync.OnceValues(func() ([]*Exercise, error) { return Load(Folder{FS: builtin.Folders}) })
 
 // A Folder holds exercises, a folder each.
 type Folder struct {

@@ -14,7 +14,7 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"quorumlab/grader"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/coursefs"
 	"quorumlab/internal/readable"
 )
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 // introduced lists what no earlier lesson teaches, and an exercise's hint therefore explains itself.

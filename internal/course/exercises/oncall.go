@@ -2,17 +2,15 @@ package exercises
 
 import (
 	"cmp"
-	"embed"
 	"errors"
 	"fmt"
 	"io/fs"
 	"slices"
 	"strings"
 	"sync"
-)
 
-//go:embed incidents
-var incidentFiles embed.FS
+	builtin "quorumlab/exercises"
+)
 
 // levels are the difficulties. The last one combines two causes.
 var levels = []struct {
@@ -22,7 +20,7 @@ var levels = []struct {
 
 // Causes returns the built-in causes as they are written. Use [OnCall] to play them.
 var Causes = sync.OnceValues(func() ([]*Exercise, error) {
-	files, err := fs.Sub(incidentFiles, "incidents")
+	files, err := fs.Sub(builtin.Incidents, "incidents")
 	if err != nil {
 		return nil, err
 	}

@@ -9,9 +9,9 @@ import (
 	"mvdan.cc/sh/v3/syntax"
 
 	"quorumlab/grader"
-	"quorumlab/internal/courseyaml"
-	"quorumlab/internal/shellparse"
-	"quorumlab/lab/condition"
+	"quorumlab/internal/course/courseyaml"
+	"quorumlab/lab/machine/shellparse"
+	"quorumlab/lab/observe/condition"
 )
 
 // version reads the format of the file, which changes nothing while there is only one.

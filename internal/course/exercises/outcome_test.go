@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"quorumlab/grader"
-	"quorumlab/lab/damage"
+	"quorumlab/lab/observe/damage"
 )
 
 func withYAML(old, replacement string) map[string]string {

@@ -8,8 +8,8 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/internal/coursefs"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/courseyaml"
 )
 
 // ignoreTag keeps a Go starter out of the module that contains the exercise. Learners get the file without it.

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"quorumlab/grader"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/coursefs"
 	"quorumlab/internal/readable"
 )
 

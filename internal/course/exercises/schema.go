@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 )
 
 // form is what JSON Schema (draft 2020-12) says of a value. Zero fields are
@@ -108,7 +108,7 @@ func Schema() []byte {
 	f.AnyOf = []*form{{Required: []string{"cluster"}}, {Required: []string{"incident"}}}
 	f.Title = "Quorum Lab exercise.yaml"
 	var out bytes.Buffer
-	if err := plainjson.Write(&out, f, plainjson.Indented); err != nil {
+	if err := readable.WriteJSON(&out, f, readable.Indented); err != nil {
 		panic(err) // texts and numbers can always be encoded
 	}
 	return out.Bytes()

@@ -3,6 +3,7 @@ package exercises
 import (
 	"bytes"
 	"encoding/json"
+	"io/fs"
 	"os"
 	"path"
 	"strings"
@@ -88,7 +89,7 @@ func TestEveryExerciseFitsTheSchema(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, e := range all {
-		text, err := embedded.ReadFile(path.Join(e.ID, "exercise.yaml"))
+		text, err := fs.ReadFile(Embedded(), path.Join(e.ID, "exercise.yaml"))
 		if err != nil {
 			t.Fatal(err)
 		}

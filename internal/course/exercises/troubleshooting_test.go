@@ -11,7 +11,7 @@ import (
 )
 
 func TestTroubleshootingGuideCoversEveryAlertAndCause(t *testing.T) {
-	page, err := os.ReadFile("../content/reference/troubleshooting.md")
+	page, err := os.ReadFile("../../../content/reference/troubleshooting.md")
 	if err != nil {
 		t.Fatal(err)
 	}

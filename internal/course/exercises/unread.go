@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/coursefs"
 )
 
 // attemptFile matches every file in a directory of attempts, also if that directory is misnamed.

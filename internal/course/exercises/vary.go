@@ -13,7 +13,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/courseyaml"
 )
 
 // maxVariants bounds how many there are of one exercise: all of them are built

@@ -11,10 +11,10 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"quorumlab/grader"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/courseyaml"
 	"quorumlab/internal/etcdversion"
-	"quorumlab/internal/sitespec"
-	"quorumlab/lab/condition"
+	"quorumlab/internal/layout/sitespec"
+	"quorumlab/lab/observe/condition"
 	"quorumlab/lab/recording"
 )
 

@@ -61,3 +61,13 @@ func Repository(t testing.TB) string {
 	t.Fatal("the working directory is outside the repository", err)
 	return ""
 }
+
+// CacheDir returns the directory in which quorumlab caches compiled labs, or "" if there is none. Tests share it with
+// `make run`. It is outside the module, because Go does not cache the result of a test that saw a file there change.
+func CacheDir() string {
+	base, err := os.UserCacheDir()
+	if err != nil {
+		return ""
+	}
+	return filepath.Join(base, "quorumlab")
+}

@@ -1,10 +1,11 @@
-// Package gotestcmd writes the command that repeats a Go test.
-package gotestcmd
+package built
 
 import (
 	"regexp"
 	"strings"
 )
+
+// This file writes the command that repeats a Go test.
 
 // RepeatLabel starts the line in which a failed test gives its own command. The summary of `make test` shows that one.
 const RepeatLabel = "reproduce with: "

@@ -13,11 +13,11 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/internal/test/rotation"
-
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc/metadata"
+
+	"quorumlab/internal/test/simtest"
 )
 
 // TestSameResponsesAsEtcd sends each seed's requests to a new real etcd and a new lab. SEQUENCES sets how many seeds.
@@ -26,7 +26,7 @@ func TestSameResponsesAsEtcd(t *testing.T) {
 	const requests = 1200
 	sequences, _ := strconv.Atoi(os.Getenv("SEQUENCES"))
 	// Seeds 3 and 4 reach the permission checks of leases, and a put that overlaps an open-ended deletion.
-	from, to := rotation.Seeds(3, 3+max(sequences, 2), max(sequences, 8))
+	from, to := simtest.Seeds(3, 3+max(sequences, 2), max(sequences, 8))
 	for seed := uint64(from); seed < uint64(to); seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()

@@ -15,7 +15,7 @@ import (
 	_ "github.com/jackc/pgx/v5/stdlib" // the driver
 	"github.com/prometheus/procfs"
 
-	"quorumlab/server/internal/pgtest"
+	"quorumlab/internal/test/pgtest"
 )
 
 const (

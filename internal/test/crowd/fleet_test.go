@@ -12,11 +12,11 @@ import (
 	"time"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/server/internal/pgtest"
+	"quorumlab/internal/test/pgtest"
 )
 
 const (
-	nginxConfig   = "../../docs/scaling/nginx.conf"
+	nginxConfig   = "../../../docs/scaling/nginx.conf"
 	exercise      = "kill-the-leader"
 	maxFaultDelay = 300 * time.Millisecond // after the start of a burst
 )

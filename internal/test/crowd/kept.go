@@ -7,8 +7,8 @@ import (
 	"slices"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
 )
 
 // Lost reads the database and counts the inputs and runs that were acknowledged to these

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // Learner is somebody at a workshop.

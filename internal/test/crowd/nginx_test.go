@@ -70,7 +70,7 @@ func TestNginxLogsNoSignInLinks_slow(t *testing.T) {
 		check(err)
 		return string(text)
 	}
-	guide := strings.ReplaceAll(read("../../docs/host/server.md"), "127.0.0.1:8080", "server1:8080")
+	guide := strings.ReplaceAll(read("../../../docs/host/server.md"), "127.0.0.1:8080", "server1:8080")
 	blocks := regexp.MustCompile("(?s)```nginx\n(.*?)```").FindAllStringSubmatch(guide, -1)
 	if len(blocks) != 2 {
 		t.Fatalf("docs/host/server.md has %d configurations, and this test knows 2", len(blocks))

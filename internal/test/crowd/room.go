@@ -11,8 +11,8 @@ import (
 	"net/url"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
 )
 
 const (

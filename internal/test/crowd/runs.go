@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
 )
 

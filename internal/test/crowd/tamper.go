@@ -1,5 +1,4 @@
-// Package tamper changes recordings as somebody does who wants a mark for nothing.
-package tamper
+package crowd
 
 import (
 	"bytes"
@@ -8,8 +7,10 @@ import (
 	"strings"
 )
 
-// With changes the text of a recording in one to three ways.
-func With(chance *rand.Rand, text []byte) []byte {
+// This file changes recordings as somebody does who wants a mark for nothing.
+
+// Tamper changes the text of a recording in one to three ways.
+func Tamper(chance *rand.Rand, text []byte) []byte {
 	for range 1 + chance.IntN(3) {
 		var rec map[string]any
 		if json.Unmarshal(text, &rec) != nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // Typing is a run that goes on: a learner gives one input after the other.

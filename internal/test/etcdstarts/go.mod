@@ -1,4 +1,4 @@
-module quorumlab/lab/internal/etcdconfig/etcdstarts
+module quorumlab/internal/test/etcdstarts
 
 go 1.27.0
 

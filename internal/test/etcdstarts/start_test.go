@@ -17,7 +17,7 @@ import (
 	"time"
 )
 
-const table = "../../../testdata/etcd-starts.txt"
+const table = "../../../lab/testdata/etcd-starts.txt"
 
 var address = regexp.MustCompile(`://[^\s,\]]*`)
 var loopback = regexp.MustCompile(`^://(127\.0\.0\.1|localhost|)(:23(79|80|81))?/?$`)

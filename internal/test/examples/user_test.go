@@ -20,7 +20,7 @@ import (
 )
 
 const (
-	workshopSample = "../../../server/internal/workshop/upgradetest/testdata/13b49b9a/class.sqlite"
+	workshopSample = "../../../server/workshop/upgradetest/testdata/13b49b9a/class.sqlite"
 	sampleToken    = "quorumlab_e22x7gmrfyra5d2y3jwqq2bnrw"
 	// patience only ends a test that has failed. The first replay also compiles a lab.
 	patience = 5 * time.Minute

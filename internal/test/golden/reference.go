@@ -1,7 +1,4 @@
-// Package reference writes the pages of commands that the site hands out, out
-// of the commands themselves. Tests of the tools use it; nothing of it is in
-// lab.wasm.
-package reference
+package golden
 
 import (
 	"fmt"
@@ -11,8 +8,12 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// Page is one generated page: its front matter, a paragraph, and the commands.
-type Page struct {
+// This file writes the pages of commands that the site hands out, out
+// of the commands themselves. Tests of the tools use it; nothing of it is in
+// lab.wasm.
+
+// ReferencePage is one generated page: its front matter, a paragraph, and the commands.
+type ReferencePage struct {
 	Title, Summary string
 	Intro          string
 	Body           string
@@ -20,7 +21,7 @@ type Page struct {
 }
 
 // Text returns the page as Markdown.
-func (p Page) Text() string {
+func (p ReferencePage) Text() string {
 	const generated = "# Generated from the command. To regenerate, run UPDATE=1 go test ./lab/..."
 	head := fmt.Sprintf("%s\ntitle: %q\nsummary: %q", generated, p.Title, p.Summary)
 	if p.Anchors != "" {
@@ -29,9 +30,9 @@ func (p Page) Text() string {
 	return fmt.Sprintf("---\n%s\n---\n\n%s\n\n%s\n", head, p.Intro, strings.TrimSpace(p.Body))
 }
 
-// Commands describes every command below root that does something, and the
+// ReferenceCommands describes every command below root that does something, and the
 // flags that all of them take.
-func Commands(root *cobra.Command) string {
+func ReferenceCommands(root *cobra.Command) string {
 	var b strings.Builder
 	for _, c := range root.Commands() {
 		if !c.Hidden && c.Name() != "help" {
@@ -79,7 +80,7 @@ func table(b *strings.Builder, flags *pflag.FlagSet) {
 		if f.Shorthand != "" {
 			name = "`-" + f.Shorthand + "`, " + name
 		}
-		fmt.Fprintf(b, "| %s | %s | %s |\n", name, value(f), Cell(f.Usage))
+		fmt.Fprintf(b, "| %s | %s | %s |\n", name, value(f), TableCell(f.Usage))
 	})
 	b.WriteString("\n")
 }
@@ -91,7 +92,7 @@ func value(f *pflag.Flag) string {
 	return "`" + f.DefValue + "`"
 }
 
-// Cell makes a text fit for a cell of a table.
-func Cell(s string) string {
+// TableCell makes a text fit for a cell of a table.
+func TableCell(s string) string {
 	return strings.NewReplacer("|", `\|`, "<", "&lt;", "\n", " ").Replace(s)
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/internal/sitespec"
+	"quorumlab/internal/layout/sitespec"
 	"quorumlab/lab/recording"
 )
 

@@ -7,10 +7,9 @@ import (
 
 	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/test/realetcd"
-	"quorumlab/internal/test/realetcd/labrun"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/simtest/native"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 const repository = realetcd.Repository("../../..")
@@ -18,7 +17,7 @@ const repository = realetcd.Repository("../../..")
 // comparedBatches are the recorded batches that the lab must agree with. Add one only after measuring its agreement.
 var comparedBatches = []string{"batch-1", "batch-2", "operations-1", "operations-2"}
 
-// server/play compares the lessons on the default version, because it runs them anyway.
+// server/engine compares the lessons on the default version, because it runs them anyway.
 func TestLabAgreesWithEtcd(t *testing.T) { compareAll(t, "scenarios,exercises") }
 
 func TestLabAgreesOnRecipes_slow(t *testing.T) { compareAll(t, "recipes") }
@@ -26,7 +25,7 @@ func TestLabAgreesOnRecipes_slow(t *testing.T) { compareAll(t, "recipes") }
 // `make prove` compares every lesson on the newer versions, and other runs two that print tables and restore a backup.
 func TestLabAgreesOnLessonsWithNewerEtcd_slow(t *testing.T) {
 	sample := []string{"health", "backup-and-restore"}
-	if rotation.Round() > 0 {
+	if simtest.Round() > 0 {
 		sample = []string{"lessons"}
 	}
 	for _, version := range etcdversion.Choices()[1:] {
@@ -55,7 +54,7 @@ func TestLabAgreesOnGeneratedScenarios_slow(t *testing.T) {
 			t.Fatal(err)
 		}
 		for i, s := range scripts {
-			if rotation.Round() > 0 || i%oneIn == 0 || timingDifferences[s.Name] != nil {
+			if simtest.Round() > 0 || i%oneIn == 0 || timingDifferences[s.Name] != nil {
 				t.Run(s.Name, func(t *testing.T) { compare(t, s) })
 			}
 		}
@@ -71,10 +70,12 @@ func TestAStaleDuplicateRarelyWinsAnElection_slow(t *testing.T) {
 		t.Fatal(err)
 	}
 	native.Check(t, 1, func(start native.Starter, seed uint64) []string {
-		begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
+		begin := func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
+			return start(o.World, o.Seed, see)
+		}
 		wins := 0
 		for n := range uint64(runs) {
-			transcript, err := labrun.Run(begin, scripts[0], (seed-1)*runs+n+1)
+			transcript, err := realetcd.RunInLab(begin, scripts[0], (seed-1)*runs+n+1)
 			if err != nil {
 				return []string{err.Error()}
 			}
@@ -97,13 +98,15 @@ func compare(t *testing.T, s *realetcd.Script) {
 		t.Fatal(err)
 	}
 	judge := record.JudgeQuickly
-	if rotation.Round() > 0 {
+	if simtest.Round() > 0 {
 		judge = record.Judge
 	}
 	native.Check(t, 1, func(start native.Starter, seed uint64) []string {
-		begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
+		begin := func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
+			return start(o.World, o.Seed, see)
+		}
 		run := func(n uint64) (realetcd.Transcript, error) {
-			return labrun.Run(begin, s, (seed-1)*realetcd.MostLabRuns+n)
+			return realetcd.RunInLab(begin, s, (seed-1)*realetcd.MostLabRuns+n)
 		}
 		if timingDifferences[s.Name] != nil {
 			return judgeListed(record, s, run)

@@ -1,21 +1,20 @@
-// Package labrun types a script into the lab, as the runner in internal/test/conformance types it into bash.
-package labrun
+package realetcd
 
 import (
 	"bytes"
 	"encoding/json"
 
 	"quorumlab/internal/layout"
-	"quorumlab/internal/test/realetcd"
-	"quorumlab/server/host"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
-// Run runs a script in a new simulation. If a line does not finish, it also returns the output so far.
-func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript, error) {
-	var observer realetcd.Observer
-	options := play.Options{World: s.World, Seed: seed, Host: host.Options{OnEvent: observer.See}}
-	player, err := play.StartIn("", begin, options)
+// This file types a script into the lab, as the runner in internal/test/conformance types it into bash.
+
+// RunInLab runs a script in a new simulation. If a line does not finish, it also returns the output so far.
+func RunInLab(begin engine.Begin, s *Script, seed uint64) (Transcript, error) {
+	var observer Observer
+	options := engine.PlayOptions{World: s.World, Seed: seed, Host: engine.Options{OnEvent: observer.See}}
+	player, err := engine.StartPlayerIn("", begin, options)
 	if player != nil {
 		defer player.Close()
 	}
@@ -24,7 +23,7 @@ func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript
 	}
 	for i, block := range s.Blocks {
 		if i > 0 {
-			if err := player.Wait(realetcd.Pause, func() bool { return false }); err != nil {
+			if err := player.Wait(Pause, func() bool { return false }); err != nil {
 				return nil, err
 			}
 		}
@@ -37,15 +36,15 @@ func Run(begin play.Begin, s *realetcd.Script, seed uint64) (realetcd.Transcript
 	return observer.Transcript, nil
 }
 
-// Measure runs a layout's trial in a new simulation, and returns its `measure` events.
-func Measure(begin play.Begin, trial layout.Trial) (measured []layout.Measurement, err error) {
+// MeasureInLab runs a layout's trial in a new simulation, and returns its `measure` events.
+func MeasureInLab(begin engine.Begin, trial layout.Trial) (measured []layout.Measurement, err error) {
 	see := func(line []byte) {
 		var m layout.Measurement
 		if bytes.Contains(line, []byte(`"type":"measure"`)) && json.Unmarshal(line, &m) == nil {
 			measured = append(measured, m)
 		}
 	}
-	player, err := play.StartIn("", begin, play.Options{World: trial.World, Seed: trial.Seed, Host: host.Options{OnEvent: see}})
+	player, err := engine.StartPlayerIn("", begin, engine.PlayOptions{World: trial.World, Seed: trial.Seed, Host: engine.Options{OnEvent: see}})
 	if player != nil {
 		defer player.Close()
 	}

@@ -7,10 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/internal/shown"
-	"quorumlab/internal/sitespec"
-	"quorumlab/internal/verified"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/layout/sitespec"
 	"quorumlab/lab/recording"
 )
 
@@ -57,7 +55,7 @@ func (r *Record) Contradictions(s *Script) (contradictions []string) {
 			runs[i] = run[len(replies):]
 			ran := !slices.ContainsFunc(replies, func(r Reply) bool { return r.Unsupported != "" })
 			output := s.asDefaultVersion(replies.Output())
-			if ran && block.Shown != "" && !shown.Matches(withoutChatter(output), withoutChatter(block.Shown)) {
+			if ran && block.Shown != "" && !content.MatchesShown(withoutChatter(output), withoutChatter(block.Shown)) {
 				others = append(others, replies.Output())
 			}
 		}
@@ -71,7 +69,7 @@ func (r *Record) Contradictions(s *Script) (contradictions []string) {
 }
 
 // VerifiedFile is where package verified keeps [Repository.VerifiedLessons].
-const VerifiedFile = "internal/verified/lessons.txt"
+const VerifiedFile = "internal/course/content/verified/lessons.txt"
 
 // VerifiedLessons lists the lessons whose blocks all ran on real etcd and printed what the lesson shows, each with the
 // releases on which they did.
@@ -91,7 +89,7 @@ func (repo Repository) VerifiedLessons() (string, error) {
 			}
 		}
 		if len(releases) > 0 {
-			list += verified.Key(lesson) + " " + strings.Join(releases, " and ") + "\n"
+			list += content.VerifiedKey(lesson) + " " + strings.Join(releases, " and ") + "\n"
 		}
 	}
 	return list, err

@@ -16,7 +16,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 )
 
 // Record is what a script did on real etcd, in several runs.
@@ -149,7 +149,7 @@ var replyBreak = regexp.MustCompile(`\n {6}|\n {5}(\})`)
 
 func writeRecords(file string, records map[string]*Record) error {
 	var text bytes.Buffer
-	if err := cmp.Or(plainjson.Write(&text, records, jsontext.WithIndent(" ")), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
+	if err := cmp.Or(readable.WriteJSON(&text, records, jsontext.WithIndent(" ")), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
 		return err
 	}
 	if err := os.WriteFile(file+".new", replyBreak.ReplaceAll(text.Bytes(), []byte("$1")), 0o644); err != nil {

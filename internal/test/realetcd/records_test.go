@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/course/content"
 	"quorumlab/internal/etcdversion"
-	"quorumlab/internal/verified"
 )
 
 const repository = Repository("../../..")
@@ -108,7 +108,7 @@ func TestWhatCannotRunIsListed(t *testing.T) {
 
 func TestVerifiedLessonsNameEveryVersion(t *testing.T) {
 	for _, lesson := range must(repository.lessons()) {
-		named := verified.EtcdVersion(lesson)
+		named := content.VerifiedEtcdVersion(lesson)
 		for _, version := range etcdversion.Choices() {
 			if named != "" && !strings.Contains(named, version.String()) {
 				t.Errorf("%s is verified on %s, but not on %s", lesson.ID, named, version)
@@ -120,7 +120,7 @@ func TestVerifiedLessonsNameEveryVersion(t *testing.T) {
 func TestOnlyUnchangedBuiltInLessonsAreVerified(t *testing.T) {
 	count := 0
 	for _, lesson := range must(repository.lessons()) {
-		if verified.EtcdVersion(lesson) == "" {
+		if content.VerifiedEtcdVersion(lesson) == "" {
 			continue
 		}
 		count++
@@ -131,7 +131,7 @@ func TestOnlyUnchangedBuiltInLessonsAreVerified(t *testing.T) {
 		for i := range edited.Code {
 			edited.Code[i].Text += "true\n"
 		}
-		if verified.EtcdVersion(&custom)+verified.EtcdVersion(&resized)+verified.EtcdVersion(&edited) != "" {
+		if content.VerifiedEtcdVersion(&custom)+content.VerifiedEtcdVersion(&resized)+content.VerifiedEtcdVersion(&edited) != "" {
 			t.Errorf("a custom or edited %s counts as verified", lesson.ID)
 		}
 	}

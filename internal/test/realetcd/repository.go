@@ -12,7 +12,7 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/internal/sitespec"
+	"quorumlab/internal/layout/sitespec"
 	"quorumlab/lab/recording"
 )
 

@@ -1,11 +1,12 @@
-// Package rotation chooses the seeds and samples of tests. In `make test-all` they are fixed, so that a failure comes
-// from the commit. `make prove` runs the same tests with PROVE set to a number, which selects others each time.
-package rotation
+package simtest
 
 import (
 	"os"
 	"strconv"
 )
+
+// This file chooses the seeds and samples of tests. In `make test-all` they are fixed, so that a failure comes
+// from the commit. `make prove` runs the same tests with PROVE set to a number, which selects others each time.
 
 // Round returns the number in $PROVE, or 0 outside `make prove`. Any other non-empty value counts as 1.
 func Round() int {

@@ -4,32 +4,21 @@ package testlab
 import (
 	"context"
 	"os"
-	"path/filepath"
 	"sync"
 	"testing"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 )
 
-// CacheDir returns the directory in which quorumlab caches compiled labs, or "" if there is none. Tests share it with
-// `make run`. It is outside the module, because Go does not cache the result of a test that saw a file there change.
-func CacheDir() string {
-	base, err := os.UserCacheDir()
-	if err != nil {
-		return ""
-	}
-	return filepath.Join(base, "quorumlab")
-}
-
 // Module returns dist/lab.wasm, compiled once per process. Do not close it.
-func Module(t testing.TB) *host.Module {
+func Module(t testing.TB) *engine.Module {
 	t.Helper()
 	path := built.Path(t, "lab.wasm")
 	compile.Do(func() {
 		var wasm []byte
 		if wasm, compileErr = os.ReadFile(path); compileErr == nil {
-			module, compileErr = host.Compile(context.Background(), wasm, CacheDir())
+			module, compileErr = engine.Compile(context.Background(), wasm, built.CacheDir())
 		}
 	})
 	if compileErr != nil {
@@ -40,6 +29,6 @@ func Module(t testing.TB) *host.Module {
 
 var (
 	compile    sync.Once
-	module     *host.Module
+	module     *engine.Module
 	compileErr error
 )

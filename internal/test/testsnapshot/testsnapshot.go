@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"math/rand"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 // Shape describes a file. Its keys are written in an order that is not theirs, and have random values.

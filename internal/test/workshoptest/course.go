@@ -13,11 +13,11 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/workstore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/workstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // Course is a workshop on a server with a simulated clock. Nothing happens in the background.

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/pgtest"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/signinstore"
+	"quorumlab/internal/datadir"
+	"quorumlab/internal/test/pgtest"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/signinstore"
 )
 
 const databaseVariable = "QUORUMLAB_TEST_DATABASE"

@@ -11,9 +11,9 @@ import (
 	"testing"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store"
 )
 
 // Frame is the smallest page into which workshop pages fit.
@@ -127,13 +127,13 @@ func StoreLab(t *testing.T, s *store.Store, content string) string {
 // ReleasedWorkshop is the ID of the workshop in [ReleasedData].
 const ReleasedWorkshop = "bsavo2kuf4cprmtd"
 
-// workshopDir is server/internal/workshop, which has the fixtures. Each test starts in the directory of its package.
+// workshopDir is server/workshop, which has the fixtures. Each test starts in the directory of its package.
 var workshopDir = func() string {
 	dir, _ := os.Getwd()
 	for dir != filepath.Dir(dir) && filepath.Base(dir) != "server" {
 		dir = filepath.Dir(dir)
 	}
-	return filepath.Join(dir, "internal", "workshop")
+	return filepath.Join(dir, "workshop")
 }()
 
 // ReleasedDir has the database and the exports of release c7c4cfd. It ends with a slash.

@@ -4,8 +4,8 @@ import (
 	"sync"
 	"testing"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/store"
 )
 
 var ltiKeys = []func() ([]byte, error){sync.OnceValues(lti.NewKey), sync.OnceValues(lti.NewKey)}

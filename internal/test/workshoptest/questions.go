@@ -1,6 +1,6 @@
 package workshoptest
 
-import "quorumlab/content"
+import "quorumlab/internal/course/content"
 
 // questions are a prediction, a question and a puzzle of the lesson "elections".
 var questions = map[string][]content.Question{"elections": {

@@ -17,10 +17,10 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/web"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // Room is a server on loopback that uses the real clock.

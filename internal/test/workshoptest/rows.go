@@ -4,8 +4,8 @@ import (
 	"context"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
 )
 
 // The functions in this file use the store as the handlers do, for tests that need data which no request can create.

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/registry"
+	"quorumlab/lab/kube/registry"
 )
 
 // everywhere are the keys of what an API server makes by itself, or how they begin. Roles and

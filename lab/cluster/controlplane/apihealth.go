@@ -5,11 +5,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/direct"
-	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/machine"
 )
 
 // heard is a client of etcd that remembers when it last had an answer.
@@ -19,7 +18,7 @@ type heard struct {
 }
 
 func (h *heard) note(ctx context.Context, err error) {
-	if err == nil && direct.From(ctx) == nil {
+	if err == nil && client.DirectFrom(ctx) == nil {
 		h.last.Store(time.Now().UnixNano())
 	}
 }

@@ -10,12 +10,12 @@ import (
 	"io"
 	"path"
 
-	"quorumlab/lab/http1"
 	"quorumlab/lab/kube/rest"
 	"quorumlab/lab/network"
-	"quorumlab/lab/pki"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/pki"
+	"quorumlab/lab/network/rpc"
+	"quorumlab/lab/network/secure"
 )
 
 // servingFiles returns the serving certificate. Without one, it generates a self-signed certificate in --cert-dir.

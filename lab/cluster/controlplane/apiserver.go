@@ -14,17 +14,17 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/kube/apiserver"
 	"quorumlab/lab/kube/encryption"
-	"quorumlab/lab/packages"
-	"quorumlab/lab/pki"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/pki"
+	"quorumlab/lab/network/secure"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/secure"
 )
 
 // apiServer is the process of a machine's kube-apiserver: its flags, its port and its way to
@@ -45,7 +45,7 @@ type apiServer struct {
 	tries   atomic.Int64       // to connect to etcd
 }
 
-func (n *Node) runAPIServer(s program.Start) program.Program {
+func (n *Node) runAPIServer(s shell.ProgramStart) shell.Program {
 	a := &apiServer{node: n, place: s.Path, log: s.Log, version: "v" + s.Version}
 	if packages.Minor(a.version) == "" { // an image without a version
 		a.version = packages.Kubernetes

@@ -11,13 +11,13 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/program"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 )
 
 // readConfig returns the name and content of the file that -f selects.
-func (n *Node) readConfig(s program.Start, fallback string) (file, text string, err error) {
+func (n *Node) readConfig(s shell.ProgramStart, fallback string) (file, text string, err error) {
 	file = fallback
 	if i := slices.Index(s.Args[:len(s.Args)-1], "-f"); i >= 0 {
 		file = s.Args[i+1]
@@ -31,7 +31,7 @@ func (n *Node) readConfig(s program.Start, fallback string) (file, text string, 
 
 // balancer is HAProxy as a round-robin TCP proxy. It implements machine.Reloadable.
 type balancer struct {
-	program.Program
+	shell.Program
 	reloads chan struct{}
 }
 
@@ -42,7 +42,7 @@ func (b *balancer) Reload() {
 	}
 }
 
-func (n *Node) runBalancer(s program.Start) program.Program {
+func (n *Node) runBalancer(s shell.ProgramStart) shell.Program {
 	b := &balancer{reloads: make(chan struct{}, 1)}
 	b.Program = machine.Go(s, nil, func(ctx context.Context) int {
 		config := n.loadBalancerConfig(s)
@@ -65,14 +65,14 @@ func (n *Node) runBalancer(s program.Start) program.Program {
 	return b
 }
 
-func (n *Node) readBalancerConfig(s program.Start) (config *balancerConfig, text string, err error) {
+func (n *Node) readBalancerConfig(s shell.ProgramStart) (config *balancerConfig, text string, err error) {
 	file, text, err := n.readConfig(s, "/etc/haproxy/haproxy.cfg")
 	config, syntaxErr := parseBalancerConfig(file, text, n.Resolve)
 	return config, text, cmp.Or(err, syntaxErr)
 }
 
 // loadBalancerConfig logs an error and returns nil if the file is invalid.
-func (n *Node) loadBalancerConfig(s program.Start) *balancerConfig {
+func (n *Node) loadBalancerConfig(s shell.ProgramStart) *balancerConfig {
 	config, text, err := n.readBalancerConfig(s)
 	if err != nil {
 		s.Log("[ALERT]    (1) : config : " + err.Error())

@@ -1,6 +1,4 @@
-// Package flags knows the flags of kube-apiserver, kube-controller-manager and kube-scheduler,
-// since a mistake in a manifest is what most often keeps them from starting.
-package flags
+package controlplane
 
 import (
 	_ "embed" // flags.txt
@@ -8,6 +6,9 @@ import (
 	"slices"
 	"strings"
 )
+
+// The code in componentflags*.go knows the flags of kube-apiserver, kube-controller-manager and kube-scheduler,
+// since a mistake in a manifest is what most often keeps them from starting.
 
 // known has a line for each program, and one for those that all of them have (Kubernetes 1.35).
 //
@@ -23,19 +24,19 @@ var (
 	lists    = []string{"enable-admission-plugins", "etcd-servers", "etcd-servers-overrides"}
 )
 
-// Parse reads the flags of a program. The errors are its own: a Misuse is printed, any other logged.
-func Parse(program string, args []string) (map[string]string, error) {
+// parseComponentFlags reads the flags of a program. The errors are its own: a Misuse is printed, any other logged.
+func parseComponentFlags(program string, args []string) (map[string]string, error) {
 	given, names := map[string]string{}, namesOf(program)
 	for i := 0; i < len(args); i++ {
 		arg := args[i]
 		name, value, hasValue := strings.Cut(strings.TrimLeft(arg, "-"), "=")
 		switch {
 		case !strings.HasPrefix(arg, "-") || name == "":
-			return nil, &Misuse{fmt.Sprintf("unknown command %q for %q", arg, program)}
+			return nil, &flagMisuse{fmt.Sprintf("unknown command %q for %q", arg, program)}
 		case !strings.HasPrefix(arg, "--") && name[0] != 'v' && name[0] != 'h':
-			return nil, &Misuse{fmt.Sprintf("unknown shorthand flag: %q in %s", name[0], arg)}
+			return nil, &flagMisuse{fmt.Sprintf("unknown shorthand flag: %q in %s", name[0], arg)}
 		case !slices.Contains(names, name):
-			return nil, &Misuse{"unknown flag: --" + name}
+			return nil, &flagMisuse{"unknown flag: --" + name}
 		case !hasValue && !slices.Contains(switches, name) && i+1 < len(args) && !strings.HasPrefix(args[i+1], "-"):
 			i++
 			value = args[i]
@@ -53,11 +54,11 @@ func Parse(program string, args []string) (map[string]string, error) {
 	return given, nil
 }
 
-// Misuse is a command line that a program cannot read.
-type Misuse struct{ text string }
+// flagMisuse is a command line that a program cannot read.
+type flagMisuse struct{ text string }
 
 // Error implements error.
-func (m *Misuse) Error() string { return m.text }
+func (m *flagMisuse) Error() string { return m.text }
 
 func namesOf(program string) (all []string) {
 	for line := range strings.Lines(known) {
@@ -68,9 +69,9 @@ func namesOf(program string) (all []string) {
 	return all
 }
 
-// Missing gives the error of the first file that a flag names and that cannot be read. Those for
+// missingFlag gives the error of the first file that a flag names and that cannot be read. Those for
 // etcd are opened later, and a folder is made if it is missing.
-func Missing(given map[string]string, read func(name string) ([]byte, error)) error {
+func missingFlag(given map[string]string, read func(name string) ([]byte, error)) error {
 	var names []string
 	for name := range given {
 		if strings.HasSuffix(name, "-file") || strings.HasSuffix(name, "kubeconfig") || strings.HasPrefix(name, "kubelet-client-") {

@@ -1,4 +1,4 @@
-package flags
+package controlplane
 
 import (
 	"maps"
@@ -26,18 +26,18 @@ var simulated = map[string]string{
 const defaultAdmission = "DefaultStorageClass,DefaultTolerationSeconds,LimitRanger,NamespaceLifecycle,Priority," +
 	"ResourceQuota,ServiceAccount"
 
-// Flag describes how the lab treats a flag.
-type Flag struct {
+// componentFlag describes how the lab treats a flag.
+type componentFlag struct {
 	Name      string // without dashes
 	Simulated bool
 	Note      string // the limits of the simulation, if any
 }
 
-// Table returns all flags of a program, sorted by name.
-func Table(program string) (table []Flag) {
+// FlagTable returns all flags of a program, sorted by name.
+func FlagTable(program string) (table []componentFlag) {
 	for _, name := range slices.Sorted(slices.Values(namesOf(program))) {
 		values, ok := simulatedValues(program, name)
-		flag := Flag{Name: name, Simulated: ok}
+		flag := componentFlag{Name: name, Simulated: ok}
 		if values != "" {
 			flag.Note = "Only " + strings.ReplaceAll(values, ",", ", ") + "."
 		}
@@ -55,9 +55,9 @@ func simulatedValues(program, flag string) (values string, ok bool) {
 	return "", false
 }
 
-// Notices returns the log lines for the given flags and values that have no effect. Flags of one family, such as
+// flagNotices returns the log lines for the given flags and values that have no effect. Flags of one family, such as
 // --requestheader-*, share a line.
-func Notices(program string, given map[string]string) (lines []string) {
+func flagNotices(program string, given map[string]string) (lines []string) {
 	const notice = "the lab does not simulate --"
 	previous := ""
 	for _, name := range slices.Sorted(maps.Keys(given)) {

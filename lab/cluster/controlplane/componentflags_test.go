@@ -1,4 +1,4 @@
-package flags
+package controlplane
 
 import (
 	"errors"
@@ -17,7 +17,7 @@ func TestParse(t *testing.T) {
 		{"kube-scheduler", "--root-ca-file=x", "unknown flag: --root-ca-file"},
 		{"kube-controller-manager", "--root-ca-file=x --leader-elect", ""},
 	} {
-		_, err := Parse(c.program, strings.Fields(c.args))
+		_, err := parseComponentFlags(c.program, strings.Fields(c.args))
 		if got := textOf(err); got != c.want {
 			t.Errorf("%s %s: %s, want %s", c.program, c.args, got, c.want)
 		}
@@ -31,7 +31,7 @@ func TestMissing(t *testing.T) {
 		}
 		return nil, errors.New("open " + name)
 	}
-	err := Missing(map[string]string{"tls-cert-file": "/there", "audit-policy-file": "/elsewhere", "cert-dir": "/none"}, read)
+	err := missingFlag(map[string]string{"tls-cert-file": "/there", "audit-policy-file": "/elsewhere", "cert-dir": "/none"}, read)
 	if textOf(err) != "open /elsewhere" {
 		t.Errorf("got %v", err)
 	}

@@ -10,18 +10,17 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/internal/memo"
+	"quorumlab/lab"
 	"quorumlab/lab/kube/controller"
-	"quorumlab/lab/kube/controller/election"
-	"quorumlab/lab/kube/flags"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
 	"quorumlab/lab/kube/scheduler"
-	"quorumlab/lab/pki"
-	"quorumlab/lab/program"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/pki"
+	"quorumlab/lab/network/secure"
 )
 
 // apiServerPatience is how long an API server waits for etcd when it starts (Kubernetes 1.35).
@@ -44,7 +43,7 @@ func (n *Node) Connect(file string) *kubeconfig.Keeper {
 }
 
 // kubeconfigs saves parsing for programs that redial an unreachable API server.
-var kubeconfigs memo.Cache[*kubeconfig.Config]
+var kubeconfigs lab.Memo[*kubeconfig.Config]
 
 func (n *Node) readKubeconfig(file string) (*kubeconfig.Context, error) {
 	text, err := n.Files().ReadFile(file)
@@ -74,12 +73,12 @@ func (n *Node) dial(ctx context.Context, file, server string) (*rest.Conn, error
 const dialPatience = 10 * time.Second
 
 // readFlags parses the flags of a Kubernetes program, and requires the files that they name.
-func (n *Node) readFlags(s program.Start) (map[string]string, error) {
-	given, err := flags.Parse(path.Base(s.Args[0]), s.Args[1:])
+func (n *Node) readFlags(s shell.ProgramStart) (map[string]string, error) {
+	given, err := parseComponentFlags(path.Base(s.Args[0]), s.Args[1:])
 	if err != nil {
 		return nil, err
 	}
-	return given, flags.Missing(given, func(name string) ([]byte, error) {
+	return given, missingFlag(given, func(name string) ([]byte, error) {
 		text, err := n.Files().ReadFile(s.Path(name))
 		if err != nil {
 			err = secure.OpenError(name, err)
@@ -89,9 +88,9 @@ func (n *Node) readFlags(s program.Start) (map[string]string, error) {
 }
 
 // parse is readFlags for a process that starts. A mistake is printed, and exit is then not 0.
-func (n *Node) parse(s program.Start) (given map[string]string, exit int) {
+func (n *Node) parse(s shell.ProgramStart) (given map[string]string, exit int) {
 	given, err := n.readFlags(s)
-	if misuse := (*flags.Misuse)(nil); errors.As(err, &misuse) {
+	if misuse := (*flagMisuse)(nil); errors.As(err, &misuse) {
 		s.Log("Error: " + err.Error())
 		return nil, 1
 	}
@@ -99,14 +98,14 @@ func (n *Node) parse(s program.Start) (given map[string]string, exit int) {
 		klog(s.Log, "E", "run.go:72", fmt.Sprintf(`"command failed" err=%q`, err))
 		return nil, 1
 	}
-	for _, notice := range flags.Notices(path.Base(s.Args[0]), given) {
+	for _, notice := range flagNotices(path.Base(s.Args[0]), given) {
 		s.Log(path.Base(s.Args[0]) + ": " + notice)
 	}
 	return given, 0
 }
 
 // kubeconfigOf returns the machine's path of the kubeconfig of the controller manager or the scheduler.
-func (n *Node) kubeconfigOf(s program.Start, given map[string]string) (string, error) {
+func (n *Node) kubeconfigOf(s shell.ProgramStart, given map[string]string) (string, error) {
 	file := given["kubeconfig"]
 	if name := given["config"]; name != "" { // the scheduler's
 		text, err := n.Files().ReadFile(s.Path(name))
@@ -124,7 +123,7 @@ func (n *Node) kubeconfigOf(s program.Start, given map[string]string) (string, e
 
 // runClient runs the controller manager or the scheduler: it works while it holds a lease in the
 // API, and ends when it has lost it.
-func (n *Node) runClient(s program.Start) program.Program {
+func (n *Node) runClient(s shell.ProgramStart) shell.Program {
 	return machine.Go(s, nil, func(ctx context.Context) int {
 		log := func(level, where, text string) { klog(s.Log, level, where, text) }
 		given, exit := n.parse(s)
@@ -162,7 +161,7 @@ func (n *Node) runClient(s program.Start) program.Program {
 		if name == "kube-scheduler" {
 			work, lost = func(ctx context.Context, _ bool) { scheduler.Run(ctx, api, n.Name()) }, [2]string{"server.go:319", `"Leaderelection lost"`}
 		}
-		candidate := election.Candidate{API: api, Name: name, Host: n.Name(), Log: log}
+		candidate := informer.Candidate{API: api, Name: name, Host: n.Name(), Log: log}
 		candidate.Hold(ctx, work)
 		if name == "kube-scheduler" && !machine.Killed(ctx) { // the controller manager does not
 			candidate.Release()

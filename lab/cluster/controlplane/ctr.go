@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const ctrUsage = "the lab simulates only `ctr image pull` and `ctr run --rm` for ghcr.io/kube-vip/kube-vip; " +
@@ -59,12 +58,12 @@ func (n *Node) ctr(p *shell.Process) int {
 
 // parseCtrRun reads --rm [--net-host] IMAGE ID COMMAND..., and returns no image for anything else.
 func parseCtrRun(args []string) (image string, command []string) {
-	lookup := func(name string) (options.Option, bool) {
-		return options.Option{Key: name}, name == "rm" || name == "net-host"
+	lookup := func(name string) (shell.Option, bool) {
+		return shell.Option{Key: name}, name == "rm" || name == "net-host"
 	}
 	removed := false
-	parser := options.Parser{Short: lookup, Long: lookup, StopAtOperand: true}
-	operands, err := parser.Scan(args, func(o options.Option, _ string) { removed = removed || o.Key == "rm" })
+	parser := shell.OptionParser{Short: lookup, Long: lookup, StopAtOperand: true}
+	operands, err := parser.Scan(args, func(o shell.Option, _ string) { removed = removed || o.Key == "rm" })
 	if err != nil || !removed || len(operands) < 3 {
 		return "", nil
 	}

@@ -4,19 +4,17 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/shell"
 )
 
 // dockerOption looks up a simulated option of docker run.
-func dockerOption(name string) (options.Option, bool) {
+func dockerOption(name string) (shell.Option, bool) {
 	switch name {
 	case "v", "volume", "e", "env", "net", "network":
-		return options.Option{Key: name[:1], TakesValue: true}, true
+		return shell.Option{Key: name[:1], TakesValue: true}, true
 	}
-	return options.Option{Key: name}, name == "rm" || name == "i" || name == "t"
+	return shell.Option{Key: name}, name == "rm" || name == "i" || name == "t"
 }
 
 // docker runs one command in a temporary container, which is how guides use etcdctl without installing it.
@@ -27,10 +25,10 @@ func (n *Node) docker(p *shell.Process) int {
 	}
 	root := fmt.Sprint("/var/lib/docker/containers/", n.PID())
 	defer p.FS.RemoveAll(root)
-	mounts, given := program.Mounts{"/": root}, options.Set{}
+	mounts, given := shell.Mounts{"/": root}, shell.OptionSet{}
 	var env []string
-	parser := options.Parser{Short: dockerOption, Long: dockerOption, StopAtOperand: true}
-	args, err := parser.Scan(p.Args[2:], func(o options.Option, value string) {
+	parser := shell.OptionParser{Short: dockerOption, Long: dockerOption, StopAtOperand: true}
+	args, err := parser.Scan(p.Args[2:], func(o shell.Option, value string) {
 		switch given[o.Key] = value; o.Key {
 		case "e":
 			env = append(env, value)

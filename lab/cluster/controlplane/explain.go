@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/explain"
+	"quorumlab/lab/observe/explain"
 )
 
 // apiAttempt is the latest start of a machine's API server.

@@ -4,11 +4,11 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 
-	"quorumlab/lab/internal/inspect"
 	"quorumlab/lab/kube/apiserver"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/observe/inspect"
 )
 
 // APIServer returns the grader's access to the API server on a machine, or nil if none is serving.
@@ -20,7 +20,7 @@ func (rt *Runtime) APIServer(name string) inspect.APIServer {
 }
 
 // RestartContainer stops a container of a machine, and lets its kubelet start it again without a back-off.
-func (rt *Runtime) RestartContainer(machine string, running program.Program) {
+func (rt *Runtime) RestartContainer(machine string, running shell.Program) {
 	rt.Node(machine).kubelet.RestartContainer(running)
 }
 

@@ -12,9 +12,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 )
 
 // block is a statement of keepalived.conf, with the statements between its braces.
@@ -79,7 +78,7 @@ func (b *block) unsimulated() (names []string) {
 }
 
 // runKeepalived runs keepalived, which moves a virtual IP address between machines with VRRP.
-func (n *Node) runKeepalived(s program.Start) program.Program {
+func (n *Node) runKeepalived(s shell.ProgramStart) shell.Program {
 	return machine.Go(s, nil, func(ctx context.Context) int {
 		_, text, err := n.readConfig(s, "/etc/keepalived/keepalived.conf")
 		config, syntaxErr := parseKeepalivedConfig(text)
@@ -121,7 +120,7 @@ type trackedScript struct {
 	failing atomic.Bool
 }
 
-func (t *trackedScript) run(ctx context.Context, n *Node, s program.Start) {
+func (t *trackedScript) run(ctx context.Context, n *Node, s shell.ProgramStart) {
 	in := shell.Invocation{
 		Host: n.Name(), Args: []string{"sh", "-c", t.config.get("script").value}, Stdout: io.Discard, Stderr: io.Discard,
 	}

@@ -4,11 +4,11 @@ import (
 	"slices"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/explain"
-	"quorumlab/lab/kubeadm"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/kube/kubeadm"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/pki"
+	"quorumlab/lab/observe/explain"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // kubeadm is what the command needs of the machine that it is typed on.

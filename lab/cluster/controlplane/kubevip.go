@@ -9,11 +9,11 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/kube/controller/election"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 )
 
 const (
@@ -28,12 +28,12 @@ const (
 type kubeVIP struct {
 	*vipConfig
 	node    *Node
-	start   program.Start
+	start   shell.ProgramStart
 	address netip.Prefix
 	mu      sync.Mutex // orders the last refresh before the removal of the address
 }
 
-func (n *Node) runKubeVIP(s program.Start) program.Program {
+func (n *Node) runKubeVIP(s shell.ProgramStart) shell.Program {
 	return machine.Go(s, nil, func(ctx context.Context) int {
 		v := &kubeVIP{node: n, start: s}
 		var err error
@@ -102,10 +102,10 @@ func (v *kubeVIP) run(ctx context.Context) int {
 	keeper := kubeconfig.Keep(func(ctx context.Context) (*rest.Conn, error) { return v.dial(ctx, *api) })
 	defer keeper.Close()
 	seconds := func(flag string) time.Duration { return time.Duration(v.number(flag)) * time.Second }
-	candidate := election.Candidate{
+	candidate := informer.Candidate{
 		API: rest.Client{Asker: keeper}, Server: api.Server, Namespace: v.values["namespace"], Name: v.values["leaseName"],
 		Identity: cmp.Or(v.values["nodeName"], v.node.Name()), NoEvents: true,
-		Timing: election.Timing{
+		Timing: informer.ElectionTiming{
 			LeaseDuration: seconds("leaseDuration"), RenewDeadline: seconds("leaseRenewDuration"), RetryPeriod: seconds("leaseRetry"),
 		},
 		Log:       func(level, where, text string) { klog(v.start.Log, level, where, text) },
@@ -120,7 +120,7 @@ func (v *kubeVIP) run(ctx context.Context) int {
 	v.removeAddress() // a killed predecessor has left it behind
 	candidate.Hold(ctx, v.holdAddress)
 	if machine.Killed(ctx) {
-		return program.ExitKilled
+		return shell.ExitKilled
 	}
 	if ctx.Err() != nil {
 		v.log("INFO Received termination, signaling cluster shutdown")

@@ -8,9 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/internal/options"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // vipSetting is an option of kube-vip. The environment variable overrides the flag.
@@ -79,7 +78,7 @@ func readVIPConfig(args, environ []string) (*vipConfig, error) {
 			known[len(known)-1] += "="
 		}
 	}
-	given, words, err := options.Parse(args, known...)
+	given, words, err := shell.ParseOptions(args, known...)
 	if err != nil {
 		return nil, fmt.Errorf("%w (the lab simulates only the options for a control plane VIP in ARP mode)", err)
 	}

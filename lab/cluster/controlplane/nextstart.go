@@ -3,9 +3,9 @@ package controlplane
 import (
 	"slices"
 
-	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/kube/kubeconfig"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 )
 
 // This file runs the start-up code of the Kubernetes programs for the grader, up to where they would change something.
@@ -22,7 +22,7 @@ func (rt *Runtime) MisdirectedProbe(host, name string) string {
 
 // NextStart returns how a program would be started after a reboot of its machine, or why it would not be. A program that
 // is not running must be a static Pod. The start has no arguments if they cannot be known.
-func (rt *Runtime) NextStart(host, name string) (next program.Start, err error) {
+func (rt *Runtime) NextStart(host, name string) (next shell.ProgramStart, err error) {
 	n := rt.Node(host)
 	processes := n.Processes()
 	i := slices.IndexFunc(processes, func(p *machine.Process) bool { return p.Name == name })
@@ -30,22 +30,22 @@ func (rt *Runtime) NextStart(host, name string) (next program.Start, err error) 
 	case i >= 0 && processes[i].Image == "":
 		next, err = n.Machine.NextStart(processes[i])
 	case i >= 0 && !n.kubelet.HasStaticPod(name): // its container has another name, or belongs to a Pod of the API
-		next = processes[i].Start
+		next = processes[i].ProgramStart
 	default:
 		next, err = n.kubelet.NextStart(name)
 	}
 	if err != nil {
-		return program.Start{}, err
+		return shell.ProgramStart{}, err
 	}
 	if started, next := n.Identify(next); started == name {
 		return next, nil
 	}
-	return program.Start{}, nil // a script starts it
+	return shell.ProgramStart{}, nil // a script starts it
 }
 
 // Rehearse returns the error with which a program would exit at its start. Otherwise it returns the program's
 // kubeconfig, or nil if it has none.
-func (rt *Runtime) Rehearse(host, name string, s program.Start) (*kubeconfig.Context, error) {
+func (rt *Runtime) Rehearse(host, name string, s shell.ProgramStart) (*kubeconfig.Context, error) {
 	n := rt.Node(host)
 	var file string
 	var err error
@@ -73,7 +73,7 @@ func (rt *Runtime) Kubeconfig(host, file string) (*kubeconfig.Context, error) {
 	return rt.Node(host).readKubeconfig(file)
 }
 
-func (n *Node) rehearseAPIServer(s program.Start) (err error) {
+func (n *Node) rehearseAPIServer(s shell.ProgramStart) (err error) {
 	a := &apiServer{node: n, place: s.Path, log: s.Log}
 	if a.flags, err = n.readFlags(s); err != nil {
 		return err

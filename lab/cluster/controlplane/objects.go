@@ -7,12 +7,12 @@ import (
 	"sync"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
 	"quorumlab/lab/kube/encryption"
 	"quorumlab/lab/kube/object"
+	"quorumlab/lab/kube/registry"
 	"quorumlab/lab/kube/table"
-	"quorumlab/lab/member"
-	"quorumlab/lab/registry"
 )
 
 // objects tells of the objects of the cluster that people look at, as etcd has them: once in the

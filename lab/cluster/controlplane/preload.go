@@ -2,7 +2,7 @@ package controlplane
 
 import (
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/registry"
+	"quorumlab/lab/kube/registry"
 )
 
 // PreloadPods starts the Pods among the objects that the simulation begins with.

@@ -13,21 +13,19 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/explain"
-	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/kube/apiserver"
-	"quorumlab/lab/kube/flags"
+	"quorumlab/lab/kube/kubeadm"
 	"quorumlab/lab/kube/kubectl"
+	"quorumlab/lab/kube/kubelet"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/kubeadm"
-	"quorumlab/lab/kubelet"
+	"quorumlab/lab/kube/registry"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/program"
+	"quorumlab/lab/observe/explain"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/registry"
-	"quorumlab/lab/shell"
 )
 
 // Environment is what a Runtime needs from the simulation.
@@ -93,7 +91,7 @@ func New(env Environment) (*Runtime, error) {
 	rt.registerDaemon("haproxy", (*Node).runBalancer)
 	rt.registerDaemon("keepalived", (*Node).runKeepalived)
 	env.Fleet.Register("kube-vip", machine.Program{
-		Start: func(m *machine.Machine, s program.Start) program.Program { return rt.Node(m.Name()).runKubeVIP(s) },
+		Start: func(m *machine.Machine, s shell.ProgramStart) shell.Program { return rt.Node(m.Name()).runKubeVIP(s) },
 	})
 	rt.registerTool("ctr", (*Node).ctr)
 	rt.registerTool("docker", (*Node).docker)
@@ -106,9 +104,9 @@ func New(env Environment) (*Runtime, error) {
 	return rt, nil
 }
 
-func (rt *Runtime) registerDaemon(name string, start func(*Node, program.Start) program.Program, addresses ...string) {
+func (rt *Runtime) registerDaemon(name string, start func(*Node, shell.ProgramStart) shell.Program, addresses ...string) {
 	rt.Fleet.Register(name, machine.Program{
-		Start: func(m *machine.Machine, s program.Start) program.Program { return start(rt.Node(m.Name()), s) },
+		Start: func(m *machine.Machine, s shell.ProgramStart) shell.Program { return start(rt.Node(m.Name()), s) },
 		Command: func(m *machine.Machine, p *shell.Process) int {
 			if strings.HasPrefix(name, "kube") && slices.Contains(p.Args, "--version") {
 				fmt.Fprintln(p.Stdout, "Kubernetes v"+p.Version)
@@ -135,7 +133,7 @@ func (rt *Runtime) registerDaemon(name string, start func(*Node, program.Start) 
 
 func printFlags(w io.Writer, name string) {
 	fmt.Fprintf(w, "Usage:\n  %s [flags]\n\nFlags:\n", name)
-	for _, flag := range flags.Table(name) {
+	for _, flag := range FlagTable(name) {
 		if !flag.Simulated {
 			flag.Note = "(not simulated)"
 		}
@@ -190,7 +188,7 @@ func (rt *Runtime) Node(name string) *Node {
 	return nil
 }
 
-func (n *Node) runKubelet(s program.Start) program.Program {
+func (n *Node) runKubelet(s shell.ProgramStart) shell.Program {
 	duplicate := n.Runs("kubelet")
 	return machine.Go(s, nil, func(ctx context.Context) int {
 		if duplicate {

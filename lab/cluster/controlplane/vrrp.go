@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/machine"
 )
 
 // virtualRouters are the running VRRP instances of a simulation. They read each other's state instead of exchanging

@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/internal/monitor"
+	"quorumlab/lab/observe/monitor"
 )
 
 var alertsVerb = &verb{

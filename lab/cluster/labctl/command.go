@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // verb is one thing `lab` can do.

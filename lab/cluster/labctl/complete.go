@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // Completer completes the words of `lab`.

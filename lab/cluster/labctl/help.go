@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // helpColumn is how wide the verbs' usages are beside what they do.

@@ -14,9 +14,9 @@ import (
 	"time"
 
 	"quorumlab/internal/test/golden"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // fake is a world of three members whose state is just noted.

@@ -8,7 +8,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"quorumlab/lab/internal/monitor"
+	"quorumlab/lab/observe/monitor"
 )
 
 var metricsVerb = &verb{

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"quorumlab/lab/internal/sites"
+	"quorumlab/lab/network/sites"
 	"quorumlab/lab/recording"
 )
 

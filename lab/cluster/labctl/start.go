@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/internal/etcdconfig"
+	"quorumlab/lab/etcd/etcdconfig"
 )
 
 var startVerb = &verb{

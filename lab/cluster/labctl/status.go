@@ -7,7 +7,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"quorumlab/lab/internal/sites"
+	"quorumlab/lab/network/sites"
 	"quorumlab/lab/recording"
 )
 

@@ -4,7 +4,7 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 var whyVerb = &verb{

@@ -13,7 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // The limits of a filesystem.
@@ -252,7 +252,7 @@ func (f *FS) ReadDir(name string) ([]Entry, error) {
 	for i := range entries {
 		entries[i] = f.owned(entries[i])
 	}
-	sorting.Func(entries, func(a, b Entry) int { return strings.Compare(a.Name, b.Name) })
+	lab.SortFunc(entries, func(a, b Entry) int { return strings.Compare(a.Name, b.Name) })
 	return entries, nil
 }
 

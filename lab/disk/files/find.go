@@ -4,7 +4,7 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // Changes counts the changes of regular files, of their times and of where they are,
@@ -39,6 +39,6 @@ func (f *FS) OfSize(sizes map[int]bool) []Found {
 		}
 	}
 	down("/", f.root)
-	sorting.Func(all, func(a, b Found) int { return strings.Compare(a.Path, b.Path) })
+	lab.SortFunc(all, func(a, b Found) int { return strings.Compare(a.Path, b.Path) })
 	return all
 }

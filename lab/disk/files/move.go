@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // Mover is a Tree that can be moved as a directory can.
@@ -75,7 +75,7 @@ func (f *FS) remount(from, to string) {
 			moved[f.mounts[i].path] = mover
 		}
 	}
-	sorting.Stable(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
+	lab.SortStable(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
 	f.mu.Unlock()
 	for at, tree := range moved {
 		tree.Moved(at)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // Tree is a directory whose content is made by its owner. Names are relative to
@@ -92,7 +92,7 @@ func (f *FS) Mount(name string, tree Tree) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.mounts = append(f.mounts, mountAt(clean, tree))
-	sorting.Stable(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
+	lab.SortStable(f.mounts, func(a, b mount) int { return len(b.path) - len(a.path) })
 	return nil
 }
 

@@ -26,7 +26,7 @@ type WatchRequest struct {
 	Cancel   *WatchCancelRequest   `pb:"2" json:"cancel_request,omitempty"`
 	Progress *WatchProgressRequest `pb:"3" json:"progress_request,omitempty"`
 
-	// Then is what is sent on the same stream after it: a call of lab/rpc has one
+	// Then is what is sent on the same stream after it: a call of lab/network/rpc has one
 	// body.
 	Then []*WatchRequest `pb:"100" json:"-"`
 }

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // Request is one change of a Store as it stands in the raft log: exactly one

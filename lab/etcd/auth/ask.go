@@ -1,6 +1,6 @@
 package auth
 
-import "quorumlab/lab/api"
+import "quorumlab/lab/etcd/api"
 
 // Response is the answer to a question; its header is still empty.
 type Response interface{ Head() *api.Header }

@@ -10,7 +10,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 var rootUser = Caller{Name: "root", Revision: 1}

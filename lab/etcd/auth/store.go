@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // Store is who there is and what they may do. One goroutine applies requests

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"sync"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/network/rpc"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"crypto/tls"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 )
 

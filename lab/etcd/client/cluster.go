@@ -3,7 +3,7 @@ package client
 import (
 	"context"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // Cluster is etcd's Cluster service beside MemberList, and MoveLeader.

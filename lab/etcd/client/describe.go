@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 )
 

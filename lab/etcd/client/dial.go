@@ -18,12 +18,11 @@ import (
 	"syscall"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/direct"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/rpc"
+	"quorumlab/lab/network/secure"
 )
 
 // Timings of the real client (client/v3: options.go, client.go) and of gRPC.
@@ -406,7 +405,7 @@ const (
 // call makes a unary call with the real client's retries.
 func (c *client) call(ctx context.Context, method string, req any, resp any, p policy, w what) error {
 	body := api.Marshal(req)
-	if call := direct.From(ctx); call != nil {
+	if call := DirectFrom(ctx); call != nil {
 		return c.callDirect(call, method, body, resp)
 	}
 	id := c.origin.NextID()

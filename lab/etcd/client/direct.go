@@ -4,9 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/direct"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/network/rpc"
 )
 
 // Unconnected is the [Dialer] for check scripts. Its clients open no connections, and work only with a check's context.
@@ -25,10 +24,10 @@ func Unconnected(config Config) Client {
 
 // callDirect tries each endpoint once. A client that has connections, such as the API server's, uses only the
 // endpoints that it is connected to, so a check observes its real connectivity.
-func (c *client) callDirect(call direct.Call, method string, request []byte, response any) error {
+func (c *client) callDirect(call DirectCall, method string, request []byte, response any) error {
 	failure := &Error{Code: Unavailable, Desc: "no etcd endpoint is available", Definite: true}
 	for _, e := range c.endpoints {
-		to := direct.Target{Host: e.ip, Port: e.port, User: c.config.User, Password: c.config.Password}
+		to := DirectTarget{Host: e.ip, Port: e.port, User: c.config.User, Password: c.config.Password}
 		if !e.started {
 			to.TLS = e.tls
 		} else if conn, _ := e.state(); conn == nil {

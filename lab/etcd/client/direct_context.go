@@ -1,14 +1,15 @@
-// Package direct marks a request as coming from an exercise's check script. Such a request reaches etcd through a
-// function call instead of the network, so it takes no virtual time and leaves no events, logs or metrics.
-package direct
+package client
 
 import (
 	"context"
 	"crypto/tls"
 )
 
-// Target is an etcd endpoint and the credentials to present to it.
-type Target struct {
+// This file marks a request as coming from an exercise's check script. Such a request reaches etcd through a
+// function call instead of the network, so it takes no virtual time and leaves no events, logs or metrics.
+
+// DirectTarget is an etcd endpoint and the credentials to present to it.
+type DirectTarget struct {
 	Host string
 	Port int
 	// TLS, if set, must complete a handshake with the member.
@@ -17,16 +18,18 @@ type Target struct {
 	User, Password string
 }
 
-// Call performs one read-only etcd RPC.
-type Call func(to Target, method string, request []byte) (response []byte, err error)
+// DirectCall performs one read-only etcd RPC.
+type DirectCall func(to DirectTarget, method string, request []byte) (response []byte, err error)
 
 type key struct{}
 
-// With returns a context whose etcd requests go through call.
-func With(ctx context.Context, call Call) context.Context { return context.WithValue(ctx, key{}, call) }
+// WithDirect returns a context whose etcd requests go through call.
+func WithDirect(ctx context.Context, call DirectCall) context.Context {
+	return context.WithValue(ctx, key{}, call)
+}
 
-// From returns the context's Call, or nil for an ordinary request.
-func From(ctx context.Context) Call {
-	call, _ := ctx.Value(key{}).(Call)
+// DirectFrom returns the context's Call, or nil for an ordinary request.
+func DirectFrom(ctx context.Context) DirectCall {
+	call, _ := ctx.Value(key{}).(DirectCall)
 	return call
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/network/rpc"
 )
 
 // How the real client keeps leases alive (client/v3/lease.go).

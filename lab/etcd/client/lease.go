@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // Leases are the calls about leases, and transactions.

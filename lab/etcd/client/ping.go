@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // The defaults of Config.PingEvery and Config.PingPatience. etcdctl asks for 2 seconds, which gRPC raises to 10.

@@ -6,17 +6,16 @@ import (
 	"errors"
 	"math"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/direct"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // RangeStream reads a range in chunks, and returns them merged. Members before etcd 3.7 refuse it. A client without a
 // simulated connection has no streams, and makes a Range.
 func RangeStream(cli Client, ctx context.Context, r *api.RangeRequest) (*api.RangeResponse, error) {
 	c, connected := cli.(*client)
-	if !connected || direct.From(ctx) != nil {
+	if !connected || DirectFrom(ctx) != nil {
 		return cli.Range(ctx, r)
 	}
 	resp := new(api.RangeResponse)

@@ -4,9 +4,9 @@ import (
 	"context"
 	"errors"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // Watching is the calls about changes.

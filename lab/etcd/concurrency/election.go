@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // Election is an office that whoever shares its name runs for.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // ErrSessionExpired means that the lease was lost while its owner waited.

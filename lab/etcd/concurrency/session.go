@@ -9,7 +9,7 @@ import (
 	"errors"
 	"strconv"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // Client is what the recipes need of a client: etcdctl's, or a member that

@@ -3,7 +3,7 @@ package curl
 import (
 	"errors"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )

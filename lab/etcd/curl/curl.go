@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/client"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/machine/shell"
 )
 
 // Exit codes (https://curl.se/libcurl/c/libcurl-errors.html).

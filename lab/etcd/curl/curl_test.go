@@ -10,12 +10,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/http1"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/network/http1"
 )
 
 // servers are what listens on m1, by port: each shows curl another mischief.

@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/http1"
-	"quorumlab/lab/internal/mirror"
+	"quorumlab/lab/network/http1"
 )
 
 // download answers a request from the simulated mirror instead of the network.
@@ -14,12 +13,12 @@ func (t *transfer) download() error {
 	t.request()
 	t.call = &call{} // not an etcd request, so it has no events
 	status := "200 OK"
-	body, err := mirror.Get(t.addr.host + t.addr.path)
+	body, err := mirrorGet(t.addr.host + t.addr.path)
 	switch {
 	case err != nil: // also with --silent: the learner cannot know what the lab has
 		fmt.Fprintln(t.Stderr, err)
 		status, body = "404 Not Found", []byte("Not Found")
-	case mirror.Redirects(t.addr.host) && !t.follow:
+	case mirrorRedirects(t.addr.host) && !t.follow:
 		status, body = "302 Found", nil
 	}
 	response := fmt.Sprintf("HTTP/1.1 %s\r\nContent-Length: %d\r\n\r\n%s", status, len(body), body)
@@ -28,7 +27,7 @@ func (t *transfer) download() error {
 	}
 	t.connected, t.sent, t.first = t.began, t.began, t.began
 	err = t.receive()
-	if t.answer.Status == 200 && mirror.IsRelease(t.addr.path) {
+	if t.answer.Status == 200 && mirrorIsRelease(t.addr.path) {
 		t.Notice("checksums differ from the published ones: the lab does not simulate the contents of releases")
 	}
 	if t.file != nil {

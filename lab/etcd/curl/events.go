@@ -6,11 +6,11 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
-	"quorumlab/lab/http1"
 	"quorumlab/lab/network"
+	"quorumlab/lab/network/http1"
 )
 
 // What events show of a key, a value and an answer, in bytes.

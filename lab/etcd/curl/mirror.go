@@ -1,6 +1,4 @@
-// Package mirror simulates the download sites that installation guides use. It generates each file on request and
-// makes no network connection.
-package mirror
+package curl
 
 import (
 	"archive/tar"
@@ -17,23 +15,26 @@ import (
 
 	"quorumlab/internal/etcdversion"
 	"quorumlab/internal/recovery"
-	"quorumlab/lab/internal/executable"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/machine/shell"
 )
+
+// This file simulates the download sites that installation guides use. It generates each file on request and
+// makes no network connection.
 
 // labSite stands for the site that serves this lab, wherever that is.
 const labSite = "quorumlab.example"
 
 var hosts = []string{"github.com", "api.github.com", "storage.googleapis.com", "dl.k8s.io", "pkgs.k8s.io", "pkg.cfssl.org", "download.docker.com", labSite}
 
-// Serves reports whether the mirror stands in for a host.
-func Serves(host string) bool { return slices.Contains(hosts, host) }
+// mirrorServes reports whether the mirror stands in for a host.
+func mirrorServes(host string) bool { return slices.Contains(hosts, host) }
 
-// Redirects reports whether the real host redirects downloads, so that curl needs -L.
-func Redirects(host string) bool { return host == "github.com" || host == "pkgs.k8s.io" }
+// mirrorRedirects reports whether the real host redirects downloads, so that curl needs -L.
+func mirrorRedirects(host string) bool { return host == "github.com" || host == "pkgs.k8s.io" }
 
-// IsRelease reports whether a path names a program, an archive or a checksum, and not a key or a version number.
-func IsRelease(path string) bool {
+// mirrorIsRelease reports whether a path names a program, an archive or a checksum, and not a key or a version number.
+func mirrorIsRelease(path string) bool {
 	return strings.Contains(path, "linux") || strings.HasSuffix(path, "SHA256SUMS")
 }
 
@@ -62,8 +63,8 @@ var routes = []struct {
 
 var errNotMirrored = errors.New("the lab's mirror has only the linux-amd64 releases of etcd, Kubernetes and cfssl")
 
-// Get returns the file at an address without a scheme. The error says what is available instead.
-func Get(address string) ([]byte, error) {
+// mirrorGet returns the file at an address without a scheme. The error says what is available instead.
+func mirrorGet(address string) ([]byte, error) {
 	for _, route := range routes {
 		if rest, ok := strings.CutPrefix(path.Clean(address), route.prefix); ok {
 			return route.get(rest)
@@ -96,7 +97,7 @@ func etcdFile(rest string) ([]byte, error) {
 	}
 	var entries []entry
 	for _, program := range []string{"etcd", "etcdctl", "etcdutl"} {
-		entries = append(entries, entry{dir + "/" + program, executable.File(program, version.String())})
+		entries = append(entries, entry{dir + "/" + program, shell.Executable(program, version.String())})
 	}
 	data, err := archive(entries)
 	if name == "SHA256SUMS" {
@@ -148,7 +149,7 @@ func kubernetesFile(rest string) ([]byte, error) {
 	}
 	var entries []entry
 	for _, program := range kubernetesPrograms {
-		data := executable.File(program, strings.TrimPrefix(tag, "v"))
+		data := shell.Executable(program, strings.TrimPrefix(tag, "v"))
 		if name == "bin/linux/amd64/"+program {
 			return data, nil
 		}
@@ -165,7 +166,7 @@ func cfsslFile(rest string) ([]byte, error) {
 	if !strings.HasPrefix(program, "cfssl") {
 		return nil, errNotMirrored
 	}
-	return executable.File(program, ""), nil
+	return shell.Executable(program, ""), nil
 }
 
 // signingKey returns a placeholder for a package repository's key. The lab's apt checks no signatures.

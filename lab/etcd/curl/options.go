@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/http1"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/http1"
 )
 
 // options are what a command line asks for.

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"quorumlab/lab/network"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // Exit codes of TLS.

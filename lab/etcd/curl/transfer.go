@@ -13,11 +13,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/http1"
-	"quorumlab/lab/internal/mirror"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/network"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/secure"
 )
 
 // transfer is one request and its answer.
@@ -49,7 +48,7 @@ func (t *transfer) do() error {
 		return err
 	}
 	if t.ip, err = t.lookup(); err != nil {
-		if mirror.Serves(t.addr.host) {
+		if mirrorServes(t.addr.host) {
 			return t.download()
 		}
 		return err

@@ -1,6 +1,4 @@
-// Package bootstrap reads the flags that describe the cluster a member begins
-// in, --initial-cluster and its like, as etcd and etcdutl do.
-package bootstrap
+package etcdconfig
 
 import (
 	"cmp"
@@ -12,11 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
-// Flags are a member's name and what it says of its cluster.
-type Flags struct {
+// This file reads the flags that describe the cluster a member begins
+// in, --initial-cluster and its like, as etcd and etcdutl do.
+
+// BootstrapFlags are a member's name and what it says of its cluster.
+type BootstrapFlags struct {
 	Name, Cluster, Token, PeerURLs string
 	Existing                       bool // the cluster knows this member's URLs already
 	// Resolved, if set, hears of each URL whose host is looked up.
@@ -28,38 +29,38 @@ type Flags struct {
 // SyntaxError is a malformed URL in Flags.Cluster.
 type SyntaxError struct{ error }
 
-// Cluster is the cluster that the flags describe.
-type Cluster struct {
+// InitialCluster is the cluster that the flags describe.
+type InitialCluster struct {
 	ID, Local uint64
 	Members   []*api.Member // by ID
 }
 
 // Read checks the flags in the real one's order.
-func (f *Flags) Read() (Cluster, error) {
+func (f *BootstrapFlags) Read() (InitialCluster, error) {
 	advertised, err := URLs(strings.Split(f.PeerURLs, ","))
 	if err != nil {
-		return Cluster{}, err
+		return InitialCluster{}, err
 	}
 	byName, err := initialCluster(f.Cluster)
 	if err != nil {
-		return Cluster{}, SyntaxError{err}
+		return InitialCluster{}, SyntaxError{err}
 	}
 	if byName[f.Name] == nil {
-		return Cluster{}, fmt.Errorf("couldn't find local name %q in the initial cluster configuration", f.Name)
+		return InitialCluster{}, fmt.Errorf("couldn't find local name %q in the initial cluster configuration", f.Name)
 	}
 	if duplicate(byName) {
-		return Cluster{}, fmt.Errorf("initial cluster %s has duplicate url", clusterText(byName))
+		return InitialCluster{}, fmt.Errorf("initial cluster %s has duplicate url", clusterText(byName))
 	}
 	if !f.Existing {
 		err = f.checkAdvertised(advertised, byName[f.Name])
 	}
 	if err != nil {
-		return Cluster{}, err
+		return InitialCluster{}, err
 	}
 	return f.cluster(byName), nil
 }
 
-func (f *Flags) cluster(byName map[string][]string) (c Cluster) {
+func (f *BootstrapFlags) cluster(byName map[string][]string) (c InitialCluster) {
 	var ids []uint64
 	for name, peers := range byName {
 		m := &api.Member{ID: api.MemberID(peers, f.Token), Name: name, PeerURLs: peers}
@@ -151,7 +152,7 @@ func clusterText(byName map[string][]string) string {
 
 // checkAdvertised wants the URLs that this member advertises to be those that
 // the cluster knows it by.
-func (f *Flags) checkAdvertised(advertised, known []string) error {
+func (f *BootstrapFlags) checkAdvertised(advertised, known []string) error {
 	if slices.Equal(f.resolve(advertised), f.resolve(known)) {
 		return nil
 	}
@@ -168,7 +169,7 @@ func (f *Flags) checkAdvertised(advertised, known []string) error {
 }
 
 // resolve replaces the host names in valid URLs with their addresses. Like etcd, it keeps localhost.
-func (f *Flags) resolve(urls []string) (resolved []string) {
+func (f *BootstrapFlags) resolve(urls []string) (resolved []string) {
 	for _, text := range urls {
 		if u, err := url.Parse(text); err == nil && f.Resolve != nil && u.Hostname() != "localhost" {
 			if ip, ok := f.Resolve(u.Hostname()); ok {
@@ -182,7 +183,7 @@ func (f *Flags) resolve(urls []string) (resolved []string) {
 }
 
 // difference says how two lists of URLs differ after their hosts were resolved.
-func (f *Flags) difference(a, b []string) error {
+func (f *BootstrapFlags) difference(a, b []string) error {
 	if len(a) != len(b) {
 		return fmt.Errorf("len(%q) != len(%q)", a, b)
 	}

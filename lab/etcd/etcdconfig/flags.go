@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // Flag describes one flag of the etcd server.
@@ -66,7 +66,7 @@ func (c *Config) table() []Flag {
 		table = append(table, f)
 	}
 	table = append(table, c.gateFlags()...)
-	sorting.Func(table, func(a, b Flag) int { return strings.Compare(a.Name, b.Name) })
+	lab.SortFunc(table, func(a, b Flag) int { return strings.Compare(a.Name, b.Name) })
 	return table
 }
 

@@ -7,8 +7,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	"quorumlab/lab/internal/bootstrap"
 )
 
 // flagSet resets the fields of c to their defaults and returns the flags of c's version. Like etcd, it uses Go's flag
@@ -85,7 +83,7 @@ func (u *urls) Set(text string) error {
 	if text == "" {
 		return nil
 	}
-	_, err := bootstrap.URLs(strings.Split(text, ","))
+	_, err := URLs(strings.Split(text, ","))
 	*u = urls(strings.Join(Split(text), ","))
 	return err
 }

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"sync"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 )
 
 // words of a line that a command reads: in double quotes, in single quotes, or

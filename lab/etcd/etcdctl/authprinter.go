@@ -3,7 +3,7 @@ package etcdctl
 import (
 	"fmt"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // authPrinter is what a format does with the answers about users and roles, and

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/client"
 )
 
 // call is most of what most commands do: one request, within --command-timeout,

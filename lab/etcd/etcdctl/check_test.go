@@ -10,9 +10,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 )
 
 // store is a cluster in which a put takes some time.

@@ -1,6 +1,6 @@
 package etcdctl
 
-import "quorumlab/lab/api"
+import "quorumlab/lab/etcd/api"
 
 // clusterPrinter is what an output format makes of changes of the membership.
 // Only simple, json and protobuf have a form for them.

@@ -1,6 +1,6 @@
 // Package etcdctl is etcd's command line client, held to the real one (v3.6)
 // line by line: texts, formats, warnings on stderr, exit codes and ETCDCTL_*
-// variables. It speaks through lab/client and waits in virtual time.
+// variables. It speaks through lab/etcd/client and waits in virtual time.
 package etcdctl
 
 import (
@@ -13,9 +13,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tool"
 )
 
 // Saved hears of a snapshot file that was written: a `file` event with path,

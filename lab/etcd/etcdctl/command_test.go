@@ -12,13 +12,13 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/machine/shell"
 )
 
 // silent is a client whose members never answer, until they do.

@@ -1,8 +1,8 @@
 package etcdctl
 
 import (
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/etcd/tool"
+	"quorumlab/lab/machine/shell"
 )
 
 // Completer completes etcdctl's commands, flags, values of flags, keys and file

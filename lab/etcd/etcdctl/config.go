@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/tool"
+	"quorumlab/lab/network/secure"
 )
 
 // prepare does what the real one does before it dials: ETCDCTL_* variables

@@ -6,9 +6,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (c *ctl) defrag() *cobra.Command {

@@ -3,9 +3,9 @@ package etcdctl
 import (
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (c *ctl) downgrade() *cobra.Command {

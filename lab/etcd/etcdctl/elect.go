@@ -5,10 +5,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/concurrency"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/concurrency"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (c *ctl) elect() *cobra.Command {

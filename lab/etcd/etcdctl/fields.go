@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // fieldsPrinter is -w fields: one `"Name" : value` a line.

@@ -3,8 +3,8 @@ package etcdctl
 import (
 	"fmt"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/tool"
 )
 
 // leasePrinter is how an output format shows transactions, leases and changes.

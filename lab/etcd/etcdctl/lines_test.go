@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 func TestArgify(t *testing.T) {

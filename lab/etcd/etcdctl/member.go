@@ -6,7 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (c *ctl) member() *cobra.Command {

@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/bootstrap"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (c *ctl) memberAdd() *cobra.Command {
@@ -32,7 +32,7 @@ func (c *ctl) runMemberAdd(command *cobra.Command, args []string, peerURLs strin
 		return err
 	}
 	return c.within(command, func(ctx context.Context, cli client.Client) error {
-		urls, err := bootstrap.URLs(strings.Split(peerURLs, ","))
+		urls, err := etcdconfig.URLs(strings.Split(peerURLs, ","))
 		if err != nil {
 			return err
 		}

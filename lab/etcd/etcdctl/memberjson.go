@@ -3,7 +3,7 @@ package etcdctl
 import (
 	"fmt"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 func (p *jsonPrinter) memberAdd(r *api.MemberAddResponse) error {

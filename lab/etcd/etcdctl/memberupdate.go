@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/bootstrap"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (c *ctl) memberUpdate() *cobra.Command {
@@ -33,7 +33,7 @@ func (c *ctl) runMemberUpdate(command *cobra.Command, args []string, peerURLs st
 	}
 	return c.within(command, func(ctx context.Context, cli client.Client) error {
 		urls := strings.Split(peerURLs, ",")
-		if _, err := bootstrap.URLs(urls); err != nil {
+		if _, err := etcdconfig.URLs(urls); err != nil {
 			return err
 		}
 		response, err := cli.MemberUpdate(ctx, &api.MemberUpdateRequest{ID: id, PeerURLs: urls})

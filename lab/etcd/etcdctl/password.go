@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 )
 
 // credentials finds user and password in --user and --password; a password that

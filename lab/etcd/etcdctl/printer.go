@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"io"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/tool"
 )
 
 // printer is an output format (-w).

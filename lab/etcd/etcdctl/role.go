@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (c *ctl) role() *cobra.Command {

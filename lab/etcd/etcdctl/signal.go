@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/tool"
 )
 
 // farewell bounds what a command does after Ctrl-C.

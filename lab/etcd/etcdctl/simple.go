@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/tool"
 )
 
 // simplePrinter is -w simple: lines for a human being or a pipe.

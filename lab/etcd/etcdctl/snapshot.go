@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/snapfile"
 )
 
 const snapshotExamples = `# Save snapshot to a given file

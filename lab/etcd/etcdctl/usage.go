@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 )
 
 // usage prints a command's help in etcdctl's layout.

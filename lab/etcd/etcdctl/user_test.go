@@ -8,9 +8,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 )
 
 // users is a cluster that answers the Auth service's calls and tells what it was

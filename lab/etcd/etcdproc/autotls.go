@@ -12,9 +12,9 @@ import (
 	"net"
 	"path"
 
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/member"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/network/secure"
 )
 
 // selfSign implements --auto-tls and --peer-auto-tls. It points files at a self-signed certificate in the data

@@ -4,10 +4,10 @@ import (
 	"strings"
 
 	"quorumlab/lab/disk"
-	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/etcd/etcdutl"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/shell"
 )
 
 // Founding is how a member got its identity.

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
-	"quorumlab/lab/files"
-	"quorumlab/lab/member"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/member"
 )
 
 // dataDir shows a member's data directory in the world's filesystem, with the

@@ -8,10 +8,10 @@ import (
 	"strings"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/member"
 )
 
 // A data directory is its files: while a member has it open, and as long as nobody

@@ -7,12 +7,12 @@ import (
 	"path"
 	"time"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/member"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 // Lookup returns the node of a machine, or an error that lists the members.
@@ -60,7 +60,7 @@ func (rt *Runtime) Down(n *Node, why string) {
 	}
 	p.Kill()
 	rt.emitState(n, "down", why)
-	n.over(map[bool]int{true: 0, false: program.ExitKilled}[why == "stopped"])
+	n.over(map[bool]int{true: 0, false: shell.ExitKilled}[why == "stopped"])
 }
 
 // Stop ends a member's process gracefully (SIGTERM); a leader hands over

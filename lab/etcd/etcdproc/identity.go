@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/member"
 )
 
 // identityFor says which cluster a member starts in, and whether that runs

@@ -3,8 +3,8 @@ package etcdproc
 import (
 	"strings"
 
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tool"
 )
 
 // logLinesKept is how many log lines of each member can be read in the lab.

@@ -3,7 +3,7 @@ package etcdproc
 import (
 	"slices"
 
-	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/machine"
 )
 
 // ForcesNewCluster reports whether a restart of the etcd that runs on a machine would have --force-new-cluster.
@@ -13,7 +13,7 @@ func (rt *Runtime) ForcesNewCluster(m *machine.Machine) bool {
 	if i < 0 {
 		return false
 	}
-	next := processes[i].Start
+	next := processes[i].ProgramStart
 	if next.Unit != "" {
 		fromUnit, _ := m.Systemd.NextStart(next.Unit) // a unit that cannot be loaded gives no arguments
 		next.Args, next.Environ = fromUnit.Args, fromUnit.Environ

@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/member"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/program"
 	"quorumlab/lab/recording"
 )
 
@@ -259,7 +259,7 @@ func (rt *Runtime) exited(n *Node, reason string) {
 	if n.kept != nil {
 		n.kept.Log("panic: " + reason)
 	}
-	n.over(program.ExitFailed)
+	n.over(shell.ExitFailed)
 }
 
 // AllJoined reports whether every member of the initial cluster is serving.

@@ -6,22 +6,22 @@ import (
 	"slices"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/bootstrap"
-	"quorumlab/lab/member"
 )
 
 // A member without data asks its peers about the cluster. This file follows cluster_util.go of etcd 3.6.
 
 // initialCluster reads the cluster that a service's flags describe.
-func initialCluster(n *Node, s *service) (bootstrap.Cluster, error) {
-	flags := bootstrap.Flags{
+func initialCluster(n *Node, s *service) (etcdconfig.InitialCluster, error) {
+	flags := etcdconfig.BootstrapFlags{
 		Name: s.Name, Cluster: s.InitialCluster, Token: s.InitialClusterToken, PeerURLs: s.AdvertisePeerURLs,
 		Existing: s.InitialClusterState == "existing", Resolve: n.Machine.Resolve,
 	}
 	told, err := flags.Read()
-	if errors.As(err, new(bootstrap.SyntaxError)) {
+	if errors.As(err, new(etcdconfig.SyntaxError)) {
 		err = fmt.Errorf("error setting up initial cluster: %w", err)
 	}
 	if err != nil {
@@ -32,7 +32,7 @@ func initialCluster(n *Node, s *service) (bootstrap.Cluster, error) {
 
 // respondingPeers returns the other members that a node reaches, and whose certificates suit its own, sorted by URL.
 // etcd believes the first one, which needs no quorum and may be out of date.
-func (rt *Runtime) respondingPeers(n *Node, s *service, told bootstrap.Cluster) (peers []*member.Member) {
+func (rt *Runtime) respondingPeers(n *Node, s *service, told etcdconfig.InitialCluster) (peers []*member.Member) {
 	var urls []string
 	for _, m := range told.Members {
 		if m.ID != told.Local {

@@ -1,8 +1,8 @@
 package etcdproc
 
 import (
-	"quorumlab/lab/client"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/machine/shell"
 )
 
 // dialerOf returns the dialer of a process, which may be in a container with its own network.

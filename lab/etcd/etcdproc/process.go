@@ -14,18 +14,18 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/member"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 )
 
 // etcdProcess is a member's process as its supervisor sees it. It begins before the member
 // does, and may end without one: by a flag that it does not know, say.
 type etcdProcess struct {
-	program.Start
+	shell.ProgramStart
 	rt   *Runtime
 	node *Node
 	once sync.Once
@@ -35,8 +35,8 @@ type etcdProcess struct {
 	linger atomic.Int64 // nanoseconds by which a graceful exit is delayed; see member.Member.Linger
 }
 
-func (rt *Runtime) runEtcd(m *machine.Machine, s program.Start) program.Program {
-	p := &etcdProcess{Start: s, rt: rt, node: rt.nodeOn(m)}
+func (rt *Runtime) runEtcd(m *machine.Machine, s shell.ProgramStart) shell.Program {
+	p := &etcdProcess{ProgramStart: s, rt: rt, node: rt.nodeOn(m)}
 	p.gone, p.end = context.WithCancel(context.Background())
 	go p.run()
 	return p
@@ -56,7 +56,7 @@ func (p *etcdProcess) ended(exit int) {
 }
 
 // loadConfig parses the configuration of an etcd process.
-func (rt *Runtime) loadConfig(m *machine.Machine, s program.Start) (*etcdconfig.Config, error) {
+func (rt *Runtime) loadConfig(m *machine.Machine, s shell.ProgramStart) (*etcdconfig.Config, error) {
 	version, err := etcdversion.Parse(cmp.Or(s.Version, rt.Version().String()))
 	if s.Image != "" {
 		version, err = etcdversion.OfImage(s.Image)
@@ -65,7 +65,7 @@ func (rt *Runtime) loadConfig(m *machine.Machine, s program.Start) (*etcdconfig.
 		version = etcdversion.Default
 	}
 	if err != nil {
-		return nil, &etcdconfig.Exit{Code: program.ExitFailed, Text: "etcd: " + err.Error()}
+		return nil, &etcdconfig.Exit{Code: shell.ExitFailed, Text: "etcd: " + err.Error()}
 	}
 	return etcdconfig.Load(etcdconfig.Source{
 		Version: version, Args: s.Args[1:], Environ: s.Environ, ReadFile: reader(m.Files(), s.Path),
@@ -74,7 +74,7 @@ func (rt *Runtime) loadConfig(m *machine.Machine, s program.Start) (*etcdconfig.
 
 func (p *etcdProcess) run() {
 	n := p.node
-	config, err := p.rt.loadConfig(n.Machine, p.Start)
+	config, err := p.rt.loadConfig(n.Machine, p.ProgramStart)
 	if err == nil {
 		err = config.Validate()
 	}
@@ -173,7 +173,7 @@ func (p *etcdProcess) fatal(err error) {
 	}
 	p.noteFailure(err)
 	if crash.Level == "fatal" {
-		p.ended(program.ExitFailed)
+		p.ended(shell.ExitFailed)
 		return
 	}
 	p.ended(exitPanic)
@@ -188,7 +188,7 @@ func (p *etcdProcess) exitWith(level, message string, err error) {
 	tool.Entry{Level: level, Caller: "etcdmain/etcd.go:204", Text: message, Fields: fields}.JSON(&b, p.node.host.Now())
 	p.Log(strings.TrimSuffix(b.String(), "\n"))
 	p.noteFailure(err)
-	p.ended(program.ExitFailed)
+	p.ended(shell.ExitFailed)
 }
 
 func (p *etcdProcess) noteFailure(err error) {
@@ -212,7 +212,7 @@ func (p *etcdProcess) Kill() {
 	if p.node.kept == p && p.rt.Kill(p.node.name) == nil {
 		return
 	}
-	p.ended(program.ExitKilled)
+	p.ended(shell.ExitKilled)
 }
 
 // Ready implements program.Program.

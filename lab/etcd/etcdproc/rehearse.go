@@ -8,19 +8,19 @@ import (
 	"path"
 	"slices"
 
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/member"
-	"quorumlab/lab/program"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/machine/shell"
 )
 
 // Rehearse takes the steps of a start that change nothing, and returns why a running member would not come back as
 // itself. next is how its supervisor would start it, and is ignored without an operating system.
-func (rt *Runtime) Rehearse(n *Node, next program.Start) error {
+func (rt *Runtime) Rehearse(n *Node, next shell.ProgramStart) error {
 	running := rt.Process(n)
 	if running == nil {
 		return nil
 	}
-	process := &etcdProcess{Start: next, rt: rt, node: n}
+	process := &etcdProcess{ProgramStart: next, rt: rt, node: n}
 	config, err := rt.nextConfig(process)
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func (rt *Runtime) nextConfig(p *etcdProcess) (*etcdconfig.Config, error) {
 		defer rt.mu.Unlock()
 		return etcdconfig.New(rt.Version(), maps.Clone(p.node.flags))
 	}
-	config, err := rt.loadConfig(p.node.Machine, p.Start)
+	config, err := rt.loadConfig(p.node.Machine, p.ProgramStart)
 	if err != nil {
 		return nil, err
 	}

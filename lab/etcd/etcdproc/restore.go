@@ -9,12 +9,11 @@ import (
 	"github.com/hashicorp/raft"
 
 	"quorumlab/lab/disk"
-	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/etcd/etcdutl"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/etcd/mvcc"
+	"quorumlab/lab/etcd/snapfile"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/transfer"
-	"quorumlab/lab/member"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/snapfile"
 )
 
 // Restore makes the data directory of a member whose raft log begins with a snapshot of the restored key space, as
@@ -55,7 +54,7 @@ func (rt *Runtime) Restore(path string, plan etcdutl.RestorePlan, founding uint6
 
 // restores lets the members that are restored from one file share its parsed form and its key space.
 type restores struct {
-	files transfer.Cache
+	files snapfile.ImportCache
 
 	mu     sync.Mutex
 	source *snapfile.File // of store
@@ -63,7 +62,7 @@ type restores struct {
 }
 
 // SnapshotCache returns the cache through which this simulation reads snapshot files.
-func (rt *Runtime) SnapshotCache() *transfer.Cache { return &rt.restores.files }
+func (rt *Runtime) SnapshotCache() *snapfile.ImportCache { return &rt.restores.files }
 
 func (r *restores) storeOf(plan etcdutl.RestorePlan) mvcc.Snapshot {
 	r.mu.Lock()

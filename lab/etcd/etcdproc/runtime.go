@@ -12,18 +12,18 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/member"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // Home is the learner's home directory. Members on machines without an operating system start in it.

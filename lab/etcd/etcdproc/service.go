@@ -12,11 +12,11 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/member"
-	"quorumlab/lab/program"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/secure"
 )
 
 // service is the configuration of one start of a member, completed with the defaults of its machine.
@@ -147,7 +147,7 @@ func (s *service) locate(name string) string {
 	if n := s.node; n.Machine.HasOS() {
 		return n.Machine.Files().Global(n.Machine.Files().Resolve(s.place(name)))
 	}
-	return program.Start{Dir: Home, Place: path.Clean}.Path(name)
+	return shell.ProgramStart{Dir: Home, Place: path.Clean}.Path(name)
 }
 
 // walPath returns the located --wal-dir, or "" for the default location.

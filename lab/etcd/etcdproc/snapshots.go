@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/machine"
 )
 
 // snapshots are the snapshot files that were saved, wherever they are by now: who

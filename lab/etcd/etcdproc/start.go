@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/member"
 )
 
 // Start starts a member's process, on a machine that may be put up for it. An

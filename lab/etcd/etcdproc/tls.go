@@ -10,13 +10,13 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/member"
-	"quorumlab/lab/pki"
-	"quorumlab/lab/program"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/pki"
+	"quorumlab/lab/network/secure"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/secure"
 )
 
 // certs is the folder of certificates, in the learner's home: a world has one
@@ -125,7 +125,7 @@ func (rt *Runtime) shown() recording.TLS {
 
 // readAt returns a function that reads files relative to a directory of the workstation.
 func (rt *Runtime) readAt(dir string) func(string) ([]byte, error) {
-	return reader(rt.files, program.Start{Dir: dir, Place: path.Clean}.Path)
+	return reader(rt.files, shell.ProgramStart{Dir: dir, Place: path.Clean}.Path)
 }
 
 // reader returns a function that reads files by the names that a process uses for them.

@@ -8,17 +8,16 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/client"
-	"quorumlab/lab/etcdctl"
-	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/etcdctl"
+	"quorumlab/lab/etcd/etcdutl"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/internal/transfer"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 )
 
 // NodeEtcdctlVersion is the version that etcdctl of a node says it is.
@@ -109,7 +108,7 @@ func (r restorer) RestoreFailed(dir string, err error) {
 }
 
 // SnapshotCache lets etcdutl read a file once for all members.
-func (r restorer) SnapshotCache() *transfer.Cache { return r.rt.SnapshotCache() }
+func (r restorer) SnapshotCache() *snapfile.ImportCache { return r.rt.SnapshotCache() }
 
 // DataDirExists implements etcdutl.Restorer.
 func (r restorer) DataDirExists(dir string) bool { return r.rt.DataDirExists(r.disk.Global(dir)) }
@@ -162,7 +161,7 @@ func (rt *Runtime) MemberAt(host, ip string) string {
 
 // etcd is the server as a shell command.
 func (rt *Runtime) etcd(m *machine.Machine, p *shell.Process) int {
-	_, err := rt.loadConfig(m, program.Start{Args: p.Args, Version: p.Version, Dir: p.Dir, Place: path.Clean})
+	_, err := rt.loadConfig(m, shell.ProgramStart{Args: p.Args, Version: p.Version, Dir: p.Dir, Place: path.Clean})
 	var exit *etcdconfig.Exit
 	if errors.As(err, &exit) && exit.Code == 0 { // --version and --help print to standard output
 		fmt.Fprint(p.Stdout, exit.Text)

@@ -4,7 +4,7 @@ import (
 	"io/fs"
 	"path"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // defaultWAL is the directory of the write-ahead log inside a data directory.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"hash/crc32"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tool"
 )
 
 // The file of a write-ahead log is a series of records, each after its length and checksum. The first has the member's

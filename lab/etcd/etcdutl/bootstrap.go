@@ -1,14 +1,14 @@
 package etcdutl
 
 import (
-	"quorumlab/lab/internal/bootstrap"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/tool"
 )
 
 // bootstrap checks the flags that describe the cluster that a restored member
 // will be part of.
-func (r *restore) bootstrap() (bootstrap.Cluster, error) {
-	flags := bootstrap.Flags{
+func (r *restore) bootstrap() (etcdconfig.InitialCluster, error) {
+	flags := etcdconfig.BootstrapFlags{
 		Name: r.name, Cluster: r.cluster, Token: r.token, PeerURLs: r.peerURLs,
 		Resolved: func(url, host string) {
 			r.log("", "netutil/netutil.go:113", "resolved URL Host",

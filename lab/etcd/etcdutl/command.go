@@ -11,11 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/internal/transfer"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/machine/shell"
 )
 
 // Restorer is the world as far as a restore changes it.
@@ -48,7 +47,7 @@ type restoreWatcher interface {
 
 // snapshotCacher is what a Restorer also implements if its invocations share the work of reading a file.
 type snapshotCacher interface {
-	SnapshotCache() *transfer.Cache
+	SnapshotCache() *snapfile.ImportCache
 }
 
 // Command makes the etcdutl command of a world. emit takes its `file` events
@@ -59,7 +58,7 @@ func Command(world Restorer, emit func(event.Event)) shell.Command {
 
 // Run runs etcdutl once and gives its exit code.
 func Run(p *tool.Process, world Restorer, emit func(event.Event)) int {
-	u := &utl{Process: p, world: world, emit: emit, cache: &transfer.Cache{}}
+	u := &utl{Process: p, world: world, emit: emit, cache: &snapfile.ImportCache{}}
 	if cacher, ok := world.(snapshotCacher); ok {
 		u.cache = cacher.SnapshotCache()
 	}
@@ -78,7 +77,7 @@ type utl struct {
 	*tool.Process
 	world Restorer
 	emit  func(event.Event)
-	cache *transfer.Cache
+	cache *snapfile.ImportCache
 
 	lockTimeout time.Duration // zero waits forever
 }

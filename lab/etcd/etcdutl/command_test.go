@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/machine/shell"
 )
 
 // Ids that real clusters have.

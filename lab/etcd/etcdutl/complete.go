@@ -1,8 +1,8 @@
 package etcdutl
 
 import (
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/etcd/tool"
+	"quorumlab/lab/machine/shell"
 )
 
 // Completer completes etcdutl's commands, flags and file names.

@@ -11,9 +11,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (u *utl) defrag() *cobra.Command {

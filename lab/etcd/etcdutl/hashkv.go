@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 )
 
 func (u *utl) hashKV() *cobra.Command {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 )
 
 // lockPatience is after how long `defrag` says what it waits for.

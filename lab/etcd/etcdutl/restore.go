@@ -9,13 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/bootstrap"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/internal/transfer"
-	"quorumlab/lab/snapfile"
 )
 
 // RestorePlan is everything that a restored data directory holds.
@@ -96,7 +95,7 @@ type restore struct {
 	*utl
 	*restoreOptions
 	file   string
-	target bootstrap.Cluster
+	target etcdconfig.InitialCluster
 }
 
 func (r *restore) run() error {
@@ -188,7 +187,7 @@ func (r *restore) verified() (*snapfile.File, error) {
 	if err != nil {
 		return nil, errors.Join(err, r.leaveBehind(b))
 	}
-	return f, transfer.Reserve(f, len(b), len(r.target.Members))
+	return f, snapfile.ReserveMemory(f, len(b), len(r.target.Members))
 }
 
 func (r *restore) leaveBehind(b []byte) error {

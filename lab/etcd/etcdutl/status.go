@@ -7,10 +7,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/bolt"
+	"quorumlab/internal/backup/bolt"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/snapfile"
 )
 
 func (u *utl) snapshot() *cobra.Command {

@@ -6,9 +6,9 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/network/rpc"
 )
 
 // guards say what a call needs before it is looked at, while authentication is

@@ -3,8 +3,8 @@ package member
 import (
 	"context"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
 )
 
 // authorizeTxn refuses a transaction of which any part is refused, whichever of

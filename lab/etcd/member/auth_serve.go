@@ -6,9 +6,9 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/network/rpc"
 )
 
 const authService = "/etcdserverpb.Auth/"

@@ -4,8 +4,8 @@ import (
 	"encoding/base64"
 	"testing"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
 )
 
 func TestChangePasswordTakesAHash(t *testing.T) {

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // Actions and alarms of an AlarmRequest.

@@ -5,12 +5,12 @@ import (
 	"encoding/binary"
 	"io"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/lease"
+	"quorumlab/lab/etcd/mvcc"
+	"quorumlab/lab/etcd/snapfile"
 	"quorumlab/lab/event"
-	"quorumlab/lab/lease"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/snapfile"
 )
 
 // Database is the key space as the database file of the data directory holds

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // While a slow disk takes in the database, nobody reads it, and a write that waits for

@@ -3,7 +3,7 @@ package member
 import (
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // revisionCompactionCheck is the fixed interval of --auto-compaction-mode=revision.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/mvcc"
 )
 
 // This file implements etcd's three corruption checks: https://etcd.io/docs/v3.6/op-guide/data_corruption/.

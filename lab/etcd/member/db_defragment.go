@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 	"quorumlab/lab/network"
 )

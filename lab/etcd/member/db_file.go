@@ -7,14 +7,14 @@ import (
 	"errors"
 	"slices"
 
-	"quorumlab/internal/bolt"
+	"quorumlab/internal/backup/bolt"
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
+	"quorumlab/lab/etcd/snapfile"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/snapfile"
 )
 
 // A member rebuilds its store from its raft snapshot and log at every start. A database file that differs from them,

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/mvcc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
 )
 
 // methodHashKV asks a peer for its hash at a revision. The request is the cluster ID followed by the revision.

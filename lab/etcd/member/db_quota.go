@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // DefaultQuota is etcd's default --quota-backend-bytes.

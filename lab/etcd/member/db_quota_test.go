@@ -7,8 +7,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 	"quorumlab/lab/network"
 )

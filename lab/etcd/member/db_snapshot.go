@@ -3,9 +3,9 @@ package member
 import (
 	"io"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 	"quorumlab/lab/network"
-	"quorumlab/lab/snapfile"
 )
 
 // snapshotChunk is etcd's size of one message of a snapshot stream.

@@ -6,11 +6,11 @@ import (
 	"errors"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/http1"
-	"quorumlab/lab/internal/grpcwire"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/grpcwire"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/rpc"
 )
 
 // serveGateway answers a request in JSON by the call of its path.

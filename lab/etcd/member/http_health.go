@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/http1"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/network/http1"
 )
 
 // health is the body of /health.

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // metrics are what a member counts for /metrics, under etcd's names

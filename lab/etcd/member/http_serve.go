@@ -6,9 +6,9 @@ import (
 	"encoding/json"
 	"strings"
 
-	"quorumlab/lab/http1"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/rpc"
 )
 
 // serveHTTP answers one HTTP request on the client port

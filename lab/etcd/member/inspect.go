@@ -9,13 +9,13 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/etcd/lease"
+	"quorumlab/lab/etcd/mvcc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/lease"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // Inspection is a grader's read-only view of a member. Its methods take no virtual time and leave no trace.

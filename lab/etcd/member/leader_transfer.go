@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 func (m *Member) moveLeader(ctx context.Context, r *api.MoveLeaderRequest) (any, error) {

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // How a leader ends leases (server/lease/lessor.go).

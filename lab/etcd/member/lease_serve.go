@@ -4,8 +4,8 @@ import (
 	"context"
 	"errors"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/lease"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/lease"
 	"quorumlab/lab/network"
 )
 

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/network"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // ListenURLs are the validated values of etcd's three --listen-*-urls flags.

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -67,7 +67,7 @@ func appendValue(b []byte, v any) []byte {
 	case time.Duration:
 		return append(append(append(b, '"'), v.String()...), '"')
 	}
-	text, err := plainjson.Marshal(v)
+	text, err := readable.MarshalJSON(v)
 	if err != nil {
 		return append(b, `"?"`...)
 	}

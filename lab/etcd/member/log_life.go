@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/disk"
-	"quorumlab/lab/internal/etcdconfig"
+	"quorumlab/lab/etcd/etcdconfig"
 )
 
 // This file logs the life of a process: how it starts, serves and ends.

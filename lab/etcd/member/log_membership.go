@@ -1,6 +1,6 @@
 package member
 
-import "quorumlab/lab/api"
+import "quorumlab/lab/etcd/api"
 
 // tellMembership logs a change of the membership that is applied, as etcd does
 // (membership/cluster.go). Founders are logged at the start, what a member

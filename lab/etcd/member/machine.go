@@ -12,12 +12,12 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/etcd/lease"
+	"quorumlab/lab/etcd/mvcc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/lease"
-	"quorumlab/lab/mvcc"
 )
 
 // Command is one proposal as it stands in the raft log, after etcd's

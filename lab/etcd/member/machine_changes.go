@@ -5,11 +5,11 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/lease"
+	"quorumlab/lab/etcd/mvcc"
+	"quorumlab/lab/etcd/txn"
 	"quorumlab/lab/event"
-	"quorumlab/lab/lease"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/txn"
 )
 
 // This file is what commands do that change more than one thing: keys and the

@@ -6,7 +6,7 @@ import (
 	"sync"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // versionState is the version that the whole cluster speaks, and whether it is

@@ -17,15 +17,15 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/raftnet"
+	"quorumlab/lab/etcd/raftnode"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/raftnet"
-	"quorumlab/lab/internal/raftnode"
 	"quorumlab/lab/network"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // etcd's timings (server/embed/config.go and FACTS of the real one): a

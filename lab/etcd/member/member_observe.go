@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"quorumlab/lab/etcd/raftnode"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/raftnode"
 )
 
 // raftObserver implements raftnode.Observer.

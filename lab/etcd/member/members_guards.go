@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // healthInterval is etcd's HealthInterval: membership changes want members that

@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/bootstrap"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/etcdconfig"
 )
 
 // learnerMay tells whether a learner answers a call: its status, a read of what
@@ -44,7 +44,7 @@ func (m *Member) change(ctx context.Context, kind uint32, member api.Member) ([]
 }
 
 func (m *Member) memberAdd(ctx context.Context, r *api.MemberAddRequest) (any, error) {
-	urls, err := bootstrap.URLs(r.PeerURLs)
+	urls, err := etcdconfig.URLs(r.PeerURLs)
 	if err != nil || len(urls) == 0 {
 		return nil, errBadMemberURLs
 	}

@@ -8,8 +8,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/api"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 )
 

@@ -3,7 +3,7 @@ package member
 import (
 	"time"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 func trafficMetrics(p *page, peers []raftnet.Status) {

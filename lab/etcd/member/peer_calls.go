@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // This file has the requests between members that are not Raft messages. etcd makes them over HTTP, so the caller must

@@ -3,7 +3,7 @@ package member
 import (
 	"slices"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // What a member tells a peer that starts without data. It needs no quorum for this.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // The intervals and the threshold of rafthttp's monitorProbingStatus.

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/http1"
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/raftnet"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/rpc"
 )
 
 func (m *Member) newTransport() *raftnet.Transport {

@@ -9,12 +9,12 @@ import (
 	"math"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/http1"
-	"quorumlab/lab/internal/grpcwire"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/txn"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/txn"
+	"quorumlab/lab/network/grpcwire"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/rpc"
 )
 
 func (m *Member) maxRequestBytes() int {

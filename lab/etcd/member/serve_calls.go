@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // counted is answer with what is counted and logged about every call; remote

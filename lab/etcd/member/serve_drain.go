@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/internal/grpcwire"
+	"quorumlab/lab/network/grpcwire"
 )
 
 // serving is the member's service to clients, which ends before the process does.

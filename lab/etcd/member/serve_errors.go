@@ -3,11 +3,11 @@ package member
 import (
 	"errors"
 
-	"quorumlab/lab/auth"
-	"quorumlab/lab/lease"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/txn"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/etcd/lease"
+	"quorumlab/lab/etcd/mvcc"
+	"quorumlab/lab/etcd/txn"
+	"quorumlab/lab/network/rpc"
 )
 
 // The errors a member answers with: gRPC's code and etcd's text

@@ -12,14 +12,14 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/http1"
-	"quorumlab/lab/internal/grpcwire"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/grpcwire"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/rpc"
 )
 
-// This file serves real clients, whose connections lab/internal/tunnel carries into the simulation.
+// This file serves real clients, whose connections lab/etcd/tunnel carries into the simulation.
 
 type interceptorKey struct{}
 

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/txn"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/txn"
+	"quorumlab/lab/network/rpc"
 )
 
 // firstChunkKeys is the size of a stream's first chunk, when nothing is known about the size of its values.

@@ -5,10 +5,10 @@ import (
 	"errors"
 	"sync"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/concurrency"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/concurrency"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // recipes are etcd's lock and election services: the member follows the client's

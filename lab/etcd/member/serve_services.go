@@ -5,9 +5,9 @@ import (
 	"math"
 	"sync"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/txn"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/txn"
+	"quorumlab/lab/network/rpc"
 )
 
 // service carries out one kind of call.

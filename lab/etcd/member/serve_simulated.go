@@ -4,9 +4,9 @@ import (
 	"context"
 	"sync"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/network/rpc"
+	"quorumlab/lab/network/secure"
 )
 
 // serveCalls serves a simulated client.

@@ -6,7 +6,7 @@ import (
 	"hash/crc32"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // The steps of a read that can take time in the lab, with etcd's names.

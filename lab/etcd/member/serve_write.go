@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/raftnode"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/raftnode"
 )
 
 // write checks and proposes a client's command, and waits until it is applied here.

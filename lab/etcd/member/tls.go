@@ -10,11 +10,11 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/etcd/raftnet"
 	"quorumlab/lab/network"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // ports is how a member secures what it listens on and what it dials; a nil

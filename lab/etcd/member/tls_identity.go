@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/http1"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/rpc"
+	"quorumlab/lab/network/secure"
 )
 
 type commonNameKey struct{}

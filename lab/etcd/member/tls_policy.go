@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/etcdconfig"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/etcd/etcdconfig"
+	"quorumlab/lab/network/secure"
 )
 
 // ListenConfig returns the TLS configuration of the client port or the peer port.

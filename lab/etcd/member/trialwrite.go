@@ -3,7 +3,7 @@ package member
 import (
 	"context"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // TryWrite sends an entry along the whole path of a client's write, and returns once this member has applied it. The

@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/network/rpc"
 )
 
 // Errors of a downgrade.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 )
 

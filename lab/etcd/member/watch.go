@@ -7,11 +7,11 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/mvcc"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // progressInterval is the default of --watch-progress-notify-interval.

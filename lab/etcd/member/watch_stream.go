@@ -9,11 +9,11 @@ import (
 	"slices"
 	"sync"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/mvcc"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // watchStream is the watches of one call, told apart by their IDs

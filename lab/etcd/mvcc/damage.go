@@ -6,7 +6,7 @@ import (
 	"slices"
 	"unicode"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // FlipBit simulates silent corruption: it flips one bit in the current value of a key without creating a revision.

@@ -5,7 +5,7 @@ import (
 	"math/rand"
 	"testing"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // Stores that share an index must behave as if each had built its own, whatever the others do meanwhile.

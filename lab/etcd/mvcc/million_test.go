@@ -6,7 +6,7 @@ import (
 	"runtime"
 	"testing"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // The figures of a large store: a million keys, with values of 100 bytes.

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"sort"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // Interval is a range of keys, [Key, End): an empty End is Key alone, End "\x00"

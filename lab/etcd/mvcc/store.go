@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/btree"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // The errors of reads and compactions, in etcd's words.

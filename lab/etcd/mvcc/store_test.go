@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // A script is a line of steps: "put k v", "del k", "del a z" (a range),

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"quorumlab/lab/network"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 const (

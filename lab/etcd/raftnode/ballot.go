@@ -5,7 +5,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // ballot holds the replies in one round of an election, for the library's calls that wait for them.

@@ -3,7 +3,7 @@ package raftnode
 import (
 	"time"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // leadership is the state of a leader, which ends with its term.

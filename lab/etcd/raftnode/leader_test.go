@@ -3,7 +3,7 @@ package raftnode
 import (
 	"testing"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // Two processes with one member ID can lead the same term, and get each other's replies. If a leader believed in a

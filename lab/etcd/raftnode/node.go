@@ -16,7 +16,7 @@ import (
 	"github.com/hashicorp/raft"
 
 	"quorumlab/lab/disk"
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // Role is a node's part in its term, as events name it.

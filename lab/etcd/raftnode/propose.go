@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // ErrDropped means that a proposal is in no log, because the leader is transferring its leadership.

@@ -1,6 +1,6 @@
 package raftnode
 
-import "quorumlab/lab/internal/raftnet"
+import "quorumlab/lab/etcd/raftnet"
 
 // read is a request for the commit index, as in section 6.4 of Ongaro's dissertation. The leader may reveal the index
 // once a quorum has responded to a heartbeat that it sent after the request, because no later leader existed then.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // This file follows raftNode.start in etcd. Raft changes its state in memory immediately. One loop then takes the

@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // The library sends entries in two ways, which correspond to the states of a follower in etcd-io/raft. It calls

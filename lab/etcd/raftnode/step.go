@@ -6,7 +6,7 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"quorumlab/lab/internal/raftnet"
+	"quorumlab/lab/etcd/raftnet"
 )
 
 // etcdNames are the names of messages in etcd's log.

@@ -3,7 +3,7 @@ package snapfile
 import (
 	"io"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // WriteKeysOnly writes a new snapshot with the current keys, leases, roles and user names. It has no values, history,

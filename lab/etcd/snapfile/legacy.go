@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"quorumlab/internal/bolt"
+	"quorumlab/internal/backup/bolt"
 )
 
 // legacy is a file without its checksum, in the format that Write had up to release 20261225.1225:

@@ -13,8 +13,8 @@ import (
 	"strconv"
 	"unsafe"
 
-	"quorumlab/internal/bolt"
-	"quorumlab/lab/api"
+	"quorumlab/internal/backup/bolt"
+	"quorumlab/lab/etcd/api"
 )
 
 // File is a snapshot that was read. It keeps the bytes it was read from.

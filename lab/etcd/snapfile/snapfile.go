@@ -20,9 +20,9 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/internal/bolt"
-	"quorumlab/lab/api"
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/internal/backup/bolt"
+	"quorumlab/lab"
+	"quorumlab/lab/etcd/api"
 )
 
 // Sizes in bytes.
@@ -96,7 +96,7 @@ func Stream(w io.Writer, meta Meta, revisions iter.Seq[Revision]) (info Info, er
 	for name, pairs := range meta.buckets() {
 		buckets = append(buckets, bolt.Bucket{Name: name, Pairs: pairs.sorted})
 	}
-	sorting.Func(buckets, func(a, b bolt.Bucket) int { return strings.Compare(a.Name, b.Name) })
+	lab.SortFunc(buckets, func(a, b bolt.Bucket) int { return strings.Compare(a.Name, b.Name) })
 	sum := sha256.New()
 	out := bufio.NewWriterSize(io.MultiWriter(w, sum), 32<<10)
 	size, _ := bolt.Write(out, buckets, meta.Free) // Flush repeats the error

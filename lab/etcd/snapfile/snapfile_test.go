@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // history is the revisions of puts and deletions, one a transaction, from

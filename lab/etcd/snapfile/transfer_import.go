@@ -1,5 +1,4 @@
-// Package transfer moves snapshot files between the simulation and the learner's computer.
-package transfer
+package snapfile
 
 import (
 	"bytes"
@@ -13,8 +12,9 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/snapfile"
 )
+
+// The code in transfer*.go moves snapshot files between the simulation and the learner's computer.
 
 // maxPackedBytes bounds the compressed copy without values, so that a run with it fits in a browser's storage.
 const maxPackedBytes = 1 << 20
@@ -88,14 +88,14 @@ func (im *Import) Add(raw []byte) ([]byte, error) {
 }
 
 // Describe returns the `import` event of a file.
-func (im *Import) Describe(file []byte, cache *Cache) event.Event {
+func (im *Import) Describe(file []byte, cache *ImportCache) event.Event {
 	e := event.Event{Type: event.Import, Bytes: int64(len(file)), State: "verified"}
 	f, err := cache.Read(file)
 	if err != nil {
 		e.State, e.Error = "unreadable", err.Error()
 		return e
 	}
-	if err := cache.Verify(file); errors.Is(err, snapfile.ErrMissingHash) {
+	if err := cache.Verify(file); errors.Is(err, ErrMissingHash) {
 		e.State, e.Error = "unchecked", err.Error()
 	} else if err != nil {
 		e.State, e.Error = "altered", err.Error()

@@ -1,11 +1,10 @@
-package transfer
+package snapfile
 
 import (
 	"fmt"
 	"runtime/debug"
 
 	"quorumlab/lab/recording"
-	"quorumlab/lab/snapfile"
 )
 
 // Hosts allow a run 1 GiB. The collector's soft limit keeps a run with a large file within that, but a live heap near
@@ -29,14 +28,14 @@ const (
 )
 
 // liveBytes estimates the live heap of a cluster that was restored from a file.
-func liveBytes(f *snapfile.File, fileBytes, members int) int64 {
+func liveBytes(f *File, fileBytes, members int) int64 {
 	shared := idleBytes + int64(fileBytes) + int64(f.Entries)*revisionBytes + f.StoredKeys*keyBytes
 	own := int64(f.Entries)*logBytes + int64(len(f.Leases))*leaseBytes + f.LeasedKeys*leasedKeyBytes + f.LeasedKeyBytes
 	return shared + int64(members)*own
 }
 
 // tooMany returns the smallest number of members whose restore does not fit in memory, or 0 if every cluster's does.
-func tooMany(f *snapfile.File, fileBytes int) int {
+func tooMany(f *File, fileBytes int) int {
 	for members := 1; members <= recording.MaxMembers; members++ {
 		if liveBytes(f, fileBytes, members) > maxLiveBytes {
 			return members
@@ -45,8 +44,8 @@ func tooMany(f *snapfile.File, fileBytes int) int {
 	return 0
 }
 
-// Reserve makes room for the restore of a cluster from a file, or returns an error that says what to do instead.
-func Reserve(f *snapfile.File, fileBytes, members int) error {
+// ReserveMemory makes room for the restore of a cluster from a file, or returns an error that says what to do instead.
+func ReserveMemory(f *File, fileBytes, members int) error {
 	members = min(members, recording.MaxMembers) // no more of them can be started
 	live := liveBytes(f, fileBytes, members)
 	if live <= maxLiveBytes {

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"reflect"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/etcd/client"
 )
 
 // caller is the user whose password the client was given, or nobody.

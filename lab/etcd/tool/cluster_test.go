@@ -9,13 +9,13 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
-	"quorumlab/lab/client"
-	"quorumlab/lab/etcdutl"
-	"quorumlab/lab/files"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdutl"
+	"quorumlab/lab/etcd/mvcc"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 // fake is a cluster as far as its clients can see: one store, members that are

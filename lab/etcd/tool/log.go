@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 )
 
 // Field is one key of a log line. Values are strings, numbers, booleans or
@@ -74,6 +74,6 @@ func spaced(v any) string {
 
 // quote is a value in JSON, without the escapes that only HTML needs.
 func quote(v any) string {
-	text, _ := plainjson.Marshal(v) // strings, numbers and lists of strings cannot fail
+	text, _ := readable.MarshalJSON(v) // strings, numbers and lists of strings cannot fail
 	return string(text)
 }

@@ -15,11 +15,11 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/lab/etcdctl"
-	"quorumlab/lab/etcdutl"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/etcdctl"
+	"quorumlab/lab/etcd/etcdutl"
+	"quorumlab/lab/etcd/tool"
+	"quorumlab/lab/observe/scenario"
 )
 
 // header is line 1 of a recorded scenario.

@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/files"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/shell"
 )
 
 // Exit codes, as etcd's own (pkg/cobrautl).

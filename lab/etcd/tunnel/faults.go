@@ -7,11 +7,11 @@ import (
 	"io"
 	"slices"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdproc"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/member"
 )
 
 // This file has the faults of `lab clients`. Its exported methods may be called from any goroutine.

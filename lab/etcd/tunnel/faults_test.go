@@ -3,7 +3,7 @@ package tunnel
 import (
 	"testing"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 func TestWhatATrapCatches(t *testing.T) {

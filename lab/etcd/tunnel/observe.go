@@ -7,12 +7,12 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/internal/grpcwire"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdproc"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/grpcwire"
+	"quorumlab/lab/network/rpc"
 )
 
 // observer returns the interceptor of a connection. It reports each call as the member decodes it, with the same

@@ -18,10 +18,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/lab/etcd/etcdproc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/etcdproc"
-	"quorumlab/lab/internal/grpcwire"
 	"quorumlab/lab/network"
+	"quorumlab/lab/network/grpcwire"
 	"quorumlab/lab/recording"
 )
 

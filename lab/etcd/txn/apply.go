@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"cmp"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/mvcc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
 )
 
 // Leases are what a transaction has to know of leases.

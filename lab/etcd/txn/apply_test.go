@@ -3,8 +3,8 @@ package txn
 import (
 	"testing"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/mvcc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
 )
 
 // The expected errors are those of etcd 3.6.

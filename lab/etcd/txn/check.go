@@ -6,7 +6,7 @@ package txn
 import (
 	"bytes"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 // OpsMax is etcd's --max-txn-ops: how many conditions or requests one

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"testing"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 )
 
 func put(key string) *api.RequestOp {

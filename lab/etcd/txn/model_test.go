@@ -11,8 +11,8 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/mvcc"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/mvcc"
 )
 
 // model is a store as simple as can be: what it held at each revision.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 )

@@ -7,9 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/direct"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/encryption"
 )
 
@@ -213,7 +212,7 @@ func (c *cache) reached(ctx context.Context, revision int64) error {
 		if done {
 			return nil
 		}
-		if direct.From(ctx) != nil { // a check cannot wait, and runs again when the cache has caught up
+		if client.DirectFrom(ctx) != nil { // a check cannot wait, and runs again when the cache has caught up
 			if !synced {
 				return errors.New("storage is (re)initializing")
 			}

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
 )
 
 // plain answers for addresses that hold no objects: health, versions, and what there is.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/direct"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/rest"
 )
 
@@ -144,7 +144,7 @@ func (s *Server) health(ctx context.Context, path string, r *rest.Request) *rest
 	_, verbose := r.Query["verbose"]
 	switch {
 	case failed:
-		if direct.From(ctx) == nil {
+		if client.DirectFrom(ctx) == nil {
 			s.Log("I", "healthz.go:280", fmt.Sprintf("etcd check failed: %s\n[-]etcd failed: %v", kind, etcd))
 		}
 		return plainText(500, b.String()+kind+" check failed\n")

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/resource"
 )
 

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 )
 
 // prefixed implements --etcd-prefix: the server uses keys under /registry/, and etcd stores them under prefix.

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/kube/quota"
 	"quorumlab/lab/kube/resource"
 )
 
@@ -14,9 +13,9 @@ var quotaType = resource.Of("", "resourcequotas")
 
 // charge counts a new object in the quotas of its namespace, or refuses it.
 func (s *Server) charge(ctx context.Context, t target, o object.Object, dry bool) error {
-	asked := quota.Of(t.Type, o)
+	asked := resource.QuotaUsage(t.Type, o)
 	count := func(q object.Object) (object.Map, error) {
-		used, err := quota.Charge(q, o, asked)
+		used, err := resource.ChargeQuota(q, o, asked)
 		if err != nil {
 			return nil, forbidden(t, err.Error())
 		}
@@ -30,8 +29,8 @@ func (s *Server) charge(ctx context.Context, t target, o object.Object, dry bool
 
 // refund takes an object out of them that is gone, or has not come.
 func (s *Server) refund(ctx context.Context, t target, o object.Object) {
-	had := quota.Of(t.Type, o)
-	s.complain(s.quotas(ctx, t, o, false, func(q object.Object) (object.Map, error) { return quota.Refund(q, had), nil }))
+	had := resource.QuotaUsage(t.Type, o)
+	s.complain(s.quotas(ctx, t, o, false, func(q object.Object) (object.Map, error) { return resource.RefundQuota(q, had), nil }))
 }
 
 // quotas changes what is used of each quota that is about an object.
@@ -45,7 +44,7 @@ func (s *Server) quotas(ctx context.Context, t target, o object.Object, dry bool
 		if err != nil {
 			return err
 		}
-		if !quota.Covers(q, t.Type, o) {
+		if !resource.QuotaCovers(q, t.Type, o) {
 			continue
 		}
 		at := target{Type: quotaType, namespace: t.namespace, name: q.Name(), sub: "status"}

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/client"
-	"quorumlab/lab/kube/crash"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/kube"
 	"quorumlab/lab/kube/encryption"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
@@ -213,7 +213,7 @@ func (s *asked) allowed(t target, r *rest.Request) *object.Status {
 // Answer implements rest.Server.
 func (s *asked) Answer(ctx context.Context, r *rest.Request) (a *rest.Answer) {
 	log := s.Log
-	defer crash.Hold(func(why string) {
+	defer kube.ContainPanic(func(why string) {
 		log("E", "runtime.go:142", fmt.Sprintf(`"Observed a panic" panic=%q`, why))
 		a = refuse(object.Refuse(500, "InternalError", "This request caused apiserver to panic. Look in the logs for details."))
 	})

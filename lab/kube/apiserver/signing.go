@@ -11,7 +11,7 @@ import (
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 var requestType = resource.Of("certificates.k8s.io", "certificatesigningrequests")

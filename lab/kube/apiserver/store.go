@@ -11,9 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/internal/direct"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/encryption"
 	"quorumlab/lab/kube/object"
 )
@@ -134,7 +133,7 @@ func (s *stored) places() (metadata, uid int) {
 func (s *Server) read(ctx context.Context, key string) (*stored, error) {
 	began := time.Now()
 	r, err := s.cache.of(key).etcd.Range(ctx, &api.RangeRequest{Key: []byte(key)})
-	if direct.From(ctx) == nil {
+	if client.DirectFrom(ctx) == nil {
 		s.measured.request("get", key, began, err)
 	}
 	if err != nil || len(r.Kvs) == 0 {

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/lab/internal/cron"
 	"quorumlab/lab/kube/object"
+	"quorumlab/lab/machine/cron"
 )
 
 // problem is what is wrong with a field: its path, the kind of mistake, and the rest of the

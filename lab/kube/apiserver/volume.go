@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
-	"quorumlab/lab/kube/scheduler/fit"
+	"quorumlab/lab/kube/scheduler"
 )
 
 var classType = resource.Of("storage.k8s.io", "storageclasses")
@@ -27,7 +27,7 @@ func (s *Server) prepareStorage(t target, o object.Object) {
 					classes = append(classes, c)
 				}
 			}
-			if general := fit.DefaultClass(classes); general != "" {
+			if general := scheduler.DefaultClass(classes); general != "" {
 				o.Set(general, "spec", "storageClassName")
 			}
 		}

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/internal/cron"
 	"quorumlab/lab/kube/object"
+	"quorumlab/lab/machine/cron"
 )
 
 // maxLookBack bounds the search for a missed run.

@@ -7,16 +7,16 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/kube/scheduler/fit"
+	"quorumlab/lab/kube/scheduler"
 )
 
 const revisionHash = "controller-revision-hash"
 
 // aboutDaemons: a node that comes, goes or changes is every daemon set's affair.
 func aboutDaemons(m *manager, n *informer.News) (keys []string) {
-	if n.Type == nodes && (n.Was == nil || n.Is == nil || fit.Changed(n.Was, n.Is)) {
+	if n.Type == nodes && (n.Was == nil || n.Is == nil || scheduler.Changed(n.Was, n.Is)) {
 		for _, ds := range m.All(daemonSets, "") {
 			keys = append(keys, informer.Key(ds))
 		}
@@ -97,7 +97,7 @@ func (w *work) daemonSet(ctx context.Context, ds object.Object) (again time.Dura
 	}
 	on := map[string][]object.Object{}
 	for _, pod := range mine {
-		name := fit.Bound(pod)
+		name := scheduler.Bound(pod)
 		on[name] = append(on[name], pod)
 	}
 	acted := false
@@ -106,7 +106,7 @@ func (w *work) daemonSet(ctx context.Context, ds object.Object) (again time.Dura
 	all := w.All(nodes, "")
 	for _, node := range all {
 		pod := daemonPod(ds, node.Name(), hash)
-		run, stay := fit.Daemon(pod, node)
+		run, stay := scheduler.Daemon(pod, node)
 		var there []object.Object
 		for _, p := range on[node.Name()] {
 			switch {

@@ -14,8 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
-	"quorumlab/lab/kube/crash"
+	"quorumlab/lab/kube"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
@@ -215,13 +215,13 @@ func (w *work) run(ctx context.Context) {
 
 // concerned gives the keys of those that news are for.
 func (w *work) concerned(n *informer.News) (keys []string) {
-	defer crash.Hold(func(string) { keys = nil })
+	defer kube.ContainPanic(func(string) { keys = nil })
 	return w.about(w.manager, n)
 }
 
 // attend makes one object true.
 func (w *work) attend(ctx context.Context, o object.Object) (again time.Duration, err error) {
-	defer crash.Hold(func(why string) { again, err = 0, errors.New("panic: "+why) })
+	defer kube.ContainPanic(func(why string) { again, err = 0, errors.New("panic: "+why) })
 	return w.sync(w, ctx, o)
 }
 

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/kube/scheduler/fit"
+	"quorumlab/lab/kube/scheduler"
 )
 
 // leasesOfNodes is the namespace in which kubelets renew their leases.
@@ -109,13 +109,13 @@ func (w *work) taint(ctx context.Context, node object.Object) (object.Object, er
 	has := map[string]bool{}
 	for _, t := range node.Items("spec", "taints") {
 		mine := t.Text("key") == unreachable || t.Text("key") == notReady
-		if !mine || t.Text("key") == key && (t.Text("effect") != fit.NoExecute || evicts) {
+		if !mine || t.Text("key") == key && (t.Text("effect") != scheduler.NoExecute || evicts) {
 			taints = append(taints, object.Map(t))
 			has[t.Text("key")+t.Text("effect")] = true
 		}
 	}
-	for _, effect := range []string{fit.NoSchedule, fit.NoExecute} {
-		if key != "" && !has[key+effect] && (effect != fit.NoExecute || evicts) {
+	for _, effect := range []string{scheduler.NoSchedule, scheduler.NoExecute} {
+		if key != "" && !has[key+effect] && (effect != scheduler.NoExecute || evicts) {
 			taints = append(taints, object.Map{"key": key, "effect": effect, "timeAdded": object.Seconds(time.Now())})
 		}
 	}
@@ -176,10 +176,10 @@ func (w *work) evict(ctx context.Context, pod object.Object) (again time.Duratio
 	}
 	first := time.Time{}
 	for _, taint := range node.Items("spec", "taints") {
-		if taint.Text("effect") != fit.NoExecute {
+		if taint.Text("effect") != scheduler.NoExecute {
 			continue
 		}
-		ok, wait := fit.Tolerates(pod, taint)
+		ok, wait := scheduler.Tolerates(pod, taint)
 		if ok && wait == 0 {
 			continue
 		}

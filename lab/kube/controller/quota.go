@@ -4,9 +4,9 @@ import (
 	"context"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/kube/quota"
+	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
 )
 
@@ -21,8 +21,8 @@ func (w *work) quota(ctx context.Context, o object.Object) (time.Duration, error
 	if wait := countEvery - time.Since(last); counted && wait > 0 && object.Equal(hard, o.Map("status", "hard")) {
 		return wait, nil
 	}
-	total := quota.Amounts{}
-	for _, t := range quota.Types(o) {
+	total := resource.Amounts{}
+	for _, t := range resource.QuotaTypes(o) {
 		a, err := w.Ask(ctx, &rest.Request{Method: "GET", Path: t.Path(o.Namespace(), "")})
 		if err != nil {
 			return 0, err
@@ -32,10 +32,10 @@ func (w *work) quota(ctx context.Context, o object.Object) (time.Duration, error
 			return 0, err
 		}
 		for _, one := range list.Items("items") {
-			if !quota.Covers(o, t, one) {
+			if !resource.QuotaCovers(o, t, one) {
 				continue
 			}
-			for name, n := range quota.Of(t, one) {
+			for name, n := range resource.QuotaUsage(t, one) {
 				total[name] = total[name].Add(n)
 			}
 		}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/internal/sorting"
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 )
@@ -120,7 +120,7 @@ func (w *work) endpoints(ctx context.Context, svc object.Object) (time.Duration,
 	subset := object.Map{}
 	for field, list := range map[string]object.List{"addresses": isReady, "notReadyAddresses": not} {
 		if len(list) > 0 {
-			sorting.Func(list, func(a, b any) int { return byIP(object.At(a, "ip").(string), object.At(b, "ip").(string)) })
+			lab.SortFunc(list, func(a, b any) int { return byIP(object.At(a, "ip").(string), object.At(b, "ip").(string)) })
 			subset[field] = list
 		}
 	}
@@ -184,7 +184,7 @@ func sorted(v any) any {
 		for i, one := range v {
 			l[i] = sorted(one)
 		}
-		sorting.Func(l, func(a, b any) int { return slices.Compare(object.Encode(a), object.Encode(b)) })
+		lab.SortFunc(l, func(a, b any) int { return slices.Compare(object.Encode(a), object.Encode(b)) })
 		return l
 	}
 	return v

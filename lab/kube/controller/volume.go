@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
-	"quorumlab/lab/kube/scheduler/fit"
+	"quorumlab/lab/kube/scheduler"
 )
 
 var (
@@ -33,7 +33,7 @@ func aboutClaims(m *manager, n *informer.News) (keys []string) {
 	case n.Type == volumes && n.Was != nil && n.Was.Text("spec", "claimRef", "uid") != n.Is.Text("spec", "claimRef", "uid"):
 		keys = append(keys, n.Was.Text("spec", "claimRef", "namespace")+"/"+n.Was.Text("spec", "claimRef", "name"))
 	case n.Type == pods && n.Is == nil:
-		for _, name := range fit.Claims(n.Was) {
+		for _, name := range scheduler.Claims(n.Was) {
 			if leaving(m.One(claims, n.Was.Namespace(), name)) {
 				keys = append(keys, n.Was.Namespace()+"/"+name)
 			}
@@ -48,7 +48,7 @@ func aboutVolumes(m *manager, n *informer.News) (keys []string) {
 		return nil
 	}
 	for _, v := range m.All(volumes, "") {
-		if fit.IsFor(v, n.Was) {
+		if scheduler.IsFor(v, n.Was) {
 			keys = append(keys, informer.Key(v))
 		}
 	}
@@ -72,18 +72,18 @@ func (w *work) provide(ctx context.Context, c object.Object) (time.Duration, err
 		return w.keep(ctx, c)
 	}
 	next := c.Clone()
-	if general := fit.DefaultClass(w.All(classes, "")); c.At("spec", "storageClassName") == nil && general != "" { // it has come after the claim
+	if general := scheduler.DefaultClass(w.All(classes, "")); c.At("spec", "storageClassName") == nil && general != "" { // it has come after the claim
 		next.Set(general, "spec", "storageClassName")
 		_, err := w.Update(ctx, claims, next, "")
 		return 0, err
 	}
 	class := w.One(classes, "", c.Text("spec", "storageClassName"))
-	late := class.Text("volumeBindingMode") == "WaitForFirstConsumer" && c.Annotation(fit.SelectedNode) == ""
+	late := class.Text("volumeBindingMode") == "WaitForFirstConsumer" && c.Annotation(scheduler.SelectedNode) == ""
 	var v object.Object
 	var why object.Happening
 	if name := c.Text("spec", "volumeName"); name != "" {
 		v, why = w.asked(c, name)
-	} else if v = fit.Volume(c, w.All(volumes, ""), nil, late); v == nil {
+	} else if v = scheduler.Volume(c, w.All(volumes, ""), nil, late); v == nil {
 		var provisioner string
 		if why, provisioner = lacks(c, class, users, late); provisioner != "" && c.Annotation("volume.kubernetes.io/storage-provisioner") == "" {
 			next.Set(provisioner, "metadata", "annotations", "volume.kubernetes.io/storage-provisioner")
@@ -107,10 +107,10 @@ func (w *work) asked(c object.Object, name string) (v object.Object, why object.
 	if v == nil {
 		return nil, why
 	}
-	if v.At("spec", "claimRef") != nil && !fit.IsFor(v, c) {
+	if v.At("spec", "claimRef") != nil && !scheduler.IsFor(v, c) {
 		return nil, object.Happening{Warning: true, Reason: "FailedBinding", Message: fmt.Sprintf("volume %q already bound to a different claim.", name)}
 	}
-	if text := fit.Mismatch(v, c); text != "" {
+	if text := scheduler.Mismatch(v, c); text != "" {
 		return nil, object.Happening{Warning: true, Reason: "VolumeMismatch", Message: fmt.Sprintf("Cannot bind to requested volume %q: %s", name, text)}
 	}
 	return v, why
@@ -121,7 +121,7 @@ func (w *work) keep(ctx context.Context, c object.Object) (time.Duration, error)
 	v := w.One(volumes, "", c.Text("spec", "volumeName"))
 	why := object.Happening{Warning: true, Reason: "ClaimLost", Message: "Bound claim has lost its PersistentVolume. Data on the volume is lost!"}
 	switch {
-	case v != nil && (v.At("spec", "claimRef") == nil || fit.IsFor(v, c)):
+	case v != nil && (v.At("spec", "claimRef") == nil || scheduler.IsFor(v, c)):
 		return 0, w.bindClaim(ctx, c, v)
 	case c.Text("status", "phase") == "Lost":
 		return volumesEvery, nil
@@ -134,7 +134,7 @@ func (w *work) keep(ctx context.Context, c object.Object) (time.Duration, error)
 
 // users are the pods with a volume of a claim.
 func (w *work) users(c object.Object) []object.Object {
-	return slices.DeleteFunc(w.All(pods, c.Namespace()), func(pod object.Object) bool { return !slices.Contains(fit.Claims(pod), c.Name()) })
+	return slices.DeleteFunc(w.All(pods, c.Namespace()), func(pod object.Object) bool { return !slices.Contains(scheduler.Claims(pod), c.Name()) })
 }
 
 // drivers make the volumes of provisioners that were once part of Kubernetes.
@@ -176,7 +176,7 @@ func lacks(c, class object.Object, users []object.Object, late bool) (why object
 // bindClaim has a claim and a volume name each other, as far as they do not yet.
 func (w *work) bindClaim(ctx context.Context, c, v object.Object) (err error) {
 	if v.Text("spec", "claimRef", "uid") == "" {
-		if v, err = w.Update(ctx, volumes, fit.Bind(v, c), ""); err != nil {
+		if v, err = w.Update(ctx, volumes, scheduler.Bind(v, c), ""); err != nil {
 			return err
 		}
 	}
@@ -187,7 +187,7 @@ func (w *work) bindClaim(ctx context.Context, c, v object.Object) (err error) {
 		next := c.Clone()
 		if c.Text("spec", "volumeName") == "" {
 			next.Set(v.Name(), "spec", "volumeName")
-			next.Set("yes", "metadata", "annotations", fit.ByController)
+			next.Set("yes", "metadata", "annotations", scheduler.ByController)
 		}
 		next.Set("yes", "metadata", "annotations", bindCompleted)
 		if c, err = w.Update(ctx, claims, next, ""); err != nil {
@@ -239,7 +239,7 @@ func (w *work) volume(ctx context.Context, v object.Object) (time.Duration, erro
 		if name := c.Text("spec", "volumeName"); name != "" && name != v.Name() { // the claim has found another
 			next := v.Clone()
 			next.Remove("spec", "claimRef")
-			next.Remove("metadata", "annotations", fit.ByController)
+			next.Remove("metadata", "annotations", scheduler.ByController)
 			_, err := w.Update(ctx, volumes, next, "")
 			return 0, err
 		}

@@ -1,6 +1,4 @@
-// Package election lets one of several programs work: the one that holds a lease of the API
-// and renews it. One that cannot renew it ends, since another may have it.
-package election
+package informer
 
 import (
 	"cmp"
@@ -9,24 +7,26 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
 )
 
-// Timing is the pace of an election.
-type Timing struct {
+// This file lets one of several programs work: the one that holds a lease of the API
+// and renews it. One that cannot renew it ends, since another may have it.
+
+// ElectionTiming is the pace of an election.
+type ElectionTiming struct {
 	LeaseDuration time.Duration // others may take a lease that has not been renewed for this long
 	RenewDeadline time.Duration // the leader gives up after failing to renew for this long
 	RetryPeriod   time.Duration
 }
 
 // defaultTiming is that of kube-controller-manager and kube-scheduler.
-var defaultTiming = Timing{15 * time.Second, 10 * time.Second, 2 * time.Second}
+var defaultTiming = ElectionTiming{15 * time.Second, 10 * time.Second, 2 * time.Second}
 
 // Validate returns the error with which client-go rejects a timing.
-func (t Timing) Validate() error {
+func (t ElectionTiming) Validate() error {
 	switch {
 	case t.LeaseDuration <= t.RenewDeadline:
 		return errors.New("leaseDuration must be greater than renewDeadline")
@@ -38,8 +38,8 @@ func (t Timing) Validate() error {
 	return nil
 }
 
-// patience is the timeout of one request.
-const patience = 5 * time.Second
+// electionPatience is the timeout of one request.
+const electionPatience = 5 * time.Second
 
 var leaseType = resource.Of("coordination.k8s.io", "leases")
 
@@ -54,7 +54,7 @@ type Candidate struct {
 	Namespace string
 	Identity  string // Host with a random suffix by default
 	Server    string // the URL of API, for error messages
-	Timing    Timing
+	Timing    ElectionTiming
 	NoEvents  bool
 	NewLeader func(identity string) // called whenever the candidate sees another holder, including itself
 
@@ -73,7 +73,7 @@ func (c *Candidate) Hold(ctx context.Context, lead func(ctx context.Context, fir
 	c.Timing = cmp.Or(c.Timing, defaultTiming)
 	c.Log("I", "leaderelection.go:258", fmt.Sprintf(`"Attempting to acquire leader lease..." lock="%s/%s"`, c.Namespace, c.Name))
 	for !c.try(ctx) {
-		informer.Sleep(ctx, c.Timing.RetryPeriod)
+		Sleep(ctx, c.Timing.RetryPeriod)
 		if ctx.Err() != nil {
 			return
 		}
@@ -83,11 +83,11 @@ func (c *Candidate) Hold(ctx context.Context, lead func(ctx context.Context, fir
 	defer stop()
 	go lead(working, c.first)
 	if !c.first && !c.NoEvents {
-		r := informer.Recorder{API: c.API, Source: c.Name}
+		r := Recorder{API: c.API, Source: c.Name}
 		r.Tell(ctx, c.lease, object.Happening{Reason: "LeaderElection", Message: c.Identity + " became leader"})
 	}
 	for renewed := time.Now(); ; {
-		informer.Sleep(ctx, c.Timing.RetryPeriod)
+		Sleep(ctx, c.Timing.RetryPeriod)
 		if ctx.Err() != nil {
 			return
 		}
@@ -108,7 +108,7 @@ func (c *Candidate) Release() {
 	if !c.mine() {
 		return
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), patience)
+	ctx, cancel := context.WithTimeout(context.Background(), electionPatience)
 	defer cancel()
 	o, err := c.API.Get(ctx, leaseType, c.Namespace, c.Name)
 	if err != nil {
@@ -135,7 +135,7 @@ func (c *Candidate) try(ctx context.Context) bool {
 			c.fails("leaderelection.go:445", "Failed to update lease optimistically, falling back to slow path", "Put", err)
 		}
 	}
-	limited, cancel := context.WithTimeout(ctx, patience)
+	limited, cancel := context.WithTimeout(ctx, electionPatience)
 	defer cancel()
 	now, err := c.API.Get(limited, leaseType, c.Namespace, c.Name)
 	switch {
@@ -168,7 +168,7 @@ func (c *Candidate) mine() bool {
 
 // write puts the program's name and the time into the lease.
 func (c *Candidate) write(ctx context.Context, o object.Object) error {
-	limited, cancel := context.WithTimeout(ctx, patience)
+	limited, cancel := context.WithTimeout(ctx, electionPatience)
 	defer cancel()
 	now := object.Micros(time.Now())
 	if holder := o.Text("spec", "holderIdentity"); holder != c.Identity {

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"quorumlab/lab/kube/object"
+	"quorumlab/lab/kube/registry"
 	"quorumlab/lab/kube/resource"
-	"quorumlab/lab/registry"
 )
 
 // addon is CoreDNS or kube-proxy.

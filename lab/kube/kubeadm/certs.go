@@ -17,7 +17,7 @@ import (
 
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 // PKI is the folder of certificates.

@@ -13,7 +13,7 @@ import (
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // The kinds that kubeadm asks for.

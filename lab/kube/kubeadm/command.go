@@ -9,14 +9,14 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/client"
-	tools "quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/client"
+	tools "quorumlab/lab/etcd/tool"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/packages"
-	"quorumlab/lab/pki"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/network/pki"
 )
 
 // Machine is the one that kubeadm is typed on, as far as a shell does not show it.

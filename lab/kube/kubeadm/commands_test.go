@@ -25,7 +25,7 @@ func TestEveryCommandOfTheHelpHasAnAction(t *testing.T) {
 }
 
 func TestKubeadmFlags(t *testing.T) {
-	cases, err := os.ReadFile("../testdata/typed/kubeadm-flags.sh")
+	cases, err := os.ReadFile("../../testdata/typed/kubeadm-flags.sh")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/packages"
-	"quorumlab/lab/registry"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/kube/registry"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/network/secure"
 )
 
 const (

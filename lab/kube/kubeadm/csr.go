@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 // requests is `kubeadm certs generate-csr`: a key and a request for every certificate, which an

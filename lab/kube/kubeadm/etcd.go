@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/network/secure"
 )
 
 // etcdPatience is how long one request to a member may take.

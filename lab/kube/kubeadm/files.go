@@ -9,7 +9,7 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 // exists tells whether there is a file.

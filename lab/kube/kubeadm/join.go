@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 // backdate makes a certificate valid on machines whose clocks are slightly behind.

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/x509conf"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/network/pki"
 	"quorumlab/lab/recording"
 )
 
@@ -45,7 +45,7 @@ var Folders = []string{
 func Files(c recording.Computer, all []recording.Computer) []File {
 	files := []File{
 		{Path: "/etc/hostname", Text: c.Name + "\n"},
-		{Path: "/etc/ssl/openssl.cnf", Text: x509conf.Default},
+		{Path: "/etc/ssl/openssl.cnf", Text: pki.DefaultOpenSSLConfig},
 		{Path: "/etc/fstab", Text: "/dev/vda1 / ext4 defaults 0 1\n"},
 		{Path: "/etc/hosts", Text: hosts(all)},
 		{Path: "/etc/os-release", Text: "PRETTY_NAME=\"Ubuntu 24.04.3 LTS\"\nNAME=\"Ubuntu\"\nVERSION_ID=\"24.04\"\nID=ubuntu\nID_LIKE=debian\n"},

@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/kube/object"
 )
 

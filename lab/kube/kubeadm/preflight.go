@@ -10,12 +10,12 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/object"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/secure"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/secure"
-	"quorumlab/lab/shell"
 )
 
 // failedCheck is the result of a preflight check. --ignore-preflight-errors refers to it by name.

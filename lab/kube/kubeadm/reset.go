@@ -9,7 +9,7 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/manifest"
+	"quorumlab/lab/kube/manifest"
 )
 
 const defaultDataDir = "/var/lib/etcd"

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/packages"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/machine/packages"
+	"quorumlab/lab/network/pki"
 )
 
 // certsOf are the certificates that are renewed with a component.

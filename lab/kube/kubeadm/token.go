@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
 )
 
 // upgrade is one call of a subcommand of `kubeadm upgrade`. The phases, their checks and their order follow

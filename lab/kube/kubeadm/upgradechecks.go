@@ -12,7 +12,7 @@ import (
 
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
 )
 
 // checkClusterHealth is the preflight of `upgrade plan` and `upgrade apply`. `upgrade node` has none.

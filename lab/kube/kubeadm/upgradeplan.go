@@ -9,7 +9,7 @@ import (
 	"text/tabwriter"
 
 	"quorumlab/lab/kube/resource"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
 )
 
 func upgradePlan(t *tool, args []string) error {

@@ -16,7 +16,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
 	"quorumlab/lab/network"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // How long Go's net/http, and so kubectl, waits.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 )
@@ -69,7 +69,7 @@ func apiResources(f *factory) *cobra.Command {
 		}
 		by := map[string]int{"kind": 4}[sortBy]
 		if sortBy != "" && format != "name" {
-			sorting.Stable(rows, func(a, b []string) int { return strings.Compare(a[by], b[by]) })
+			lab.SortStable(rows, func(a, b []string) int { return strings.Compare(a[by], b[by]) })
 		}
 		if format != "name" && !bare {
 			head := []string{"NAME", "SHORTNAMES", "APIVERSION", "NAMESPACED", "KIND", "VERBS", "CATEGORIES"}

@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/table"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 func certificate(f *factory) *cobra.Command {

@@ -7,9 +7,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/kube/resource"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // completion prints a script for those who load it from their profile. The lab's shell

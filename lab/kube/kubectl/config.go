@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
 )
@@ -226,7 +226,7 @@ func (f *factory) getContexts() *cobra.Command {
 			rows = append(rows, []string{"CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"})
 		}
 		contexts := c.Items("contexts")
-		sorting.Func(contexts, func(a, b object.Object) int { return strings.Compare(a.Text("name"), b.Text("name")) })
+		lab.SortFunc(contexts, func(a, b object.Object) int { return strings.Compare(a.Text("name"), b.Text("name")) })
 		for _, one := range contexts {
 			name, current := one.Text("name"), ""
 			if len(args) > 0 && !slices.Contains(args, name) {

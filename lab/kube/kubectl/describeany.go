@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 	"quorumlab/lab/kube/object"
 )
 
@@ -270,7 +270,7 @@ func (p *page) rules() {
 	sorted := func(k key) string {
 		return fmt.Sprintf("%v[%s]%s[%s]%s", verbs[k], k.group, k.resource, k.names, k.urls)
 	}
-	sorting.Stable(keys, func(a, b key) int { return strings.Compare(sorted(a), sorted(b)) })
+	lab.SortStable(keys, func(a, b key) int { return strings.Compare(sorted(a), sorted(b)) })
 	for _, k := range keys {
 		p.put(1, "%s\t[%s]\t[%s]\t%v", k.resource, k.urls, k.names, verbs[k])
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/kube/scheduler/fit"
+	"quorumlab/lab/kube/scheduler"
 	"quorumlab/lab/kube/table"
 )
 
@@ -65,7 +65,7 @@ func (p *page) persistentVolumeClaim() {
 	p.fields(0, o, field{"VolumeMode", "spec.volumeMode?"})
 	var users []string
 	for _, pod := range p.inside("pods") {
-		if slices.Contains(fit.Claims(pod), o.Name()) {
+		if slices.Contains(scheduler.Claims(pod), o.Name()) {
 			users = append(users, pod.Name())
 		}
 	}

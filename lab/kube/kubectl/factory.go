@@ -16,14 +16,14 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/http1"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/network/http1"
+	"quorumlab/lab/network/rpc"
 )
 
 // factory is what the commands of one call work with: the flags that all have, the kubeconfig,

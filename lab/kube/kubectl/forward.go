@@ -15,9 +15,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/http1"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
+	"quorumlab/lab/network/http1"
 )
 
 // serve opens a port and answers its connections, until ctx ends.

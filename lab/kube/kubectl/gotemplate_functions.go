@@ -1,4 +1,4 @@
-package gotemplate
+package kubectl
 
 import (
 	"cmp"
@@ -28,7 +28,7 @@ var functions = map[string]func(args []any) (any, error){
 	},
 	"eq": func(args []any) (any, error) {
 		for _, one := range args[1:] {
-			if c, err := compare(args[0], one); err != nil || c == 0 {
+			if c, err := templateCompare(args[0], one); err != nil || c == 0 {
 				return c == 0, err
 			}
 		}
@@ -123,7 +123,7 @@ func order(is func(int) bool) func([]any) (any, error) {
 		if len(args) != 2 {
 			return nil, errors.New("missing argument for comparison")
 		}
-		c, err := compare(args[0], args[1])
+		c, err := templateCompare(args[0], args[1])
 		return is(c), err
 	}
 }
@@ -136,8 +136,8 @@ func whole(v any) any {
 	return v
 }
 
-// compare takes two values of one type.
-func compare(a, b any) (int, error) {
+// templateCompare takes two values of one type.
+func templateCompare(a, b any) (int, error) {
 	b = whole(b)
 	switch a := whole(a).(type) {
 	case string:

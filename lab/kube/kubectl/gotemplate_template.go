@@ -1,7 +1,4 @@
-// Package gotemplate fills Go's templates with what JSON has. text/template could do it too,
-// but it calls methods by their names, for which the linker has to keep all there are: that
-// would cost the lab far more than this. Its parser is the same, and so are the errors.
-package gotemplate
+package kubectl
 
 import (
 	"errors"
@@ -12,15 +9,19 @@ import (
 	"text/template/parse"
 )
 
-// Template is a parsed template.
-type Template struct {
+// The code in gotemplate*.go fills Go's templates with what JSON has. text/template could do it too,
+// but it calls methods by their names, for which the linker has to keep all there are: that
+// would cost the lab far more than this. Its parser is the same, and so are the errors.
+
+// parsedTemplate is a parsed template.
+type parsedTemplate struct {
 	tree   *parse.Tree
 	others map[string]*parse.Tree
 	strict bool
 }
 
-// Parse reads a template. A strict one does not take fields that are not there.
-func Parse(name, text string, strict bool) (*Template, error) {
+// parseGoTemplate reads a template. A strict one does not take fields that are not there.
+func parseGoTemplate(name, text string, strict bool) (*parsedTemplate, error) {
 	known := map[string]any{"and": 1, "or": 1}
 	for name := range functions {
 		known[name] = 1
@@ -32,12 +33,12 @@ func Parse(name, text string, strict bool) (*Template, error) {
 	if all[name] == nil {
 		all[name] = &parse.Tree{Name: name, Root: &parse.ListNode{}}
 	}
-	return &Template{all[name], all, strict}, nil
+	return &parsedTemplate{all[name], all, strict}, nil
 }
 
 // Execute writes the template filled with data: maps, lists, texts, numbers and truth values.
-func (t *Template) Execute(w io.Writer, data any) error {
-	s := &state{Template: t, w: w, tree: t.tree, vars: []variable{{"$", data}}}
+func (t *parsedTemplate) Execute(w io.Writer, data any) error {
+	s := &state{parsedTemplate: t, w: w, tree: t.tree, vars: []variable{{"$", data}}}
 	return s.walk(data, t.tree.Root)
 }
 
@@ -47,7 +48,7 @@ type variable struct {
 }
 
 type state struct {
-	*Template
+	*parsedTemplate
 	w     io.Writer
 	tree  *parse.Tree
 	vars  []variable
@@ -174,7 +175,7 @@ func (s *state) other(dot any, node *parse.TemplateNode) error {
 			return err
 		}
 	}
-	return (&state{s.Template, s.w, tree, []variable{{"$", v}}, s.depth + 1}).walk(v, tree.Root)
+	return (&state{s.parsedTemplate, s.w, tree, []variable{{"$", v}}, s.depth + 1}).walk(v, tree.Root)
 }
 
 // set makes a variable, or changes the newest of its name.

@@ -1,4 +1,4 @@
-package gotemplate
+package kubectl
 
 import (
 	"encoding/json"
@@ -34,7 +34,7 @@ func TestLikeTheRealOne(t *testing.T) {
 				}
 				failed = real.Execute(&want, v)
 			}
-			ours, err := Parse("output", text, strict)
+			ours, err := parseGoTemplate("output", text, strict)
 			if err == nil {
 				err = ours.Execute(&got, v)
 			}

@@ -12,11 +12,11 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/kube/crash"
+	"quorumlab/lab/kube"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/shell"
 )
 
 // group is a heading of kubectl's help with its commands in order.
@@ -141,7 +141,7 @@ const startup = 20 * time.Millisecond
 
 func command(from *network.Host, open func(*kubeconfig.Context) conn) shell.Command {
 	return func(p *shell.Process) (code int) {
-		defer crash.Hold(func(why string) {
+		defer kube.ContainPanic(func(why string) {
 			fmt.Fprintf(p.Stderr, "panic: %s\n\ngoroutine 1 [running]:\n", why)
 			code = 2
 		})

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // output is how a command prints objects: -o and what belongs to it.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/kube/kustomize"
 )
 

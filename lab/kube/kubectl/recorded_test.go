@@ -15,12 +15,12 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const recordings = "../../testdata/kubernetes/"
@@ -107,7 +107,7 @@ func cluster(t *testing.T) *still {
 
 // normal gives what of an output does not vary from run to run.
 func normal(t *testing.T) func(string) string {
-	text, err := os.ReadFile("../../scenario/kubernetes.json")
+	text, err := os.ReadFile("../../observe/scenario/kubernetes.json")
 	if err != nil {
 		t.Fatal(err)
 	}

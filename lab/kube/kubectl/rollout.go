@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 )
@@ -159,7 +159,7 @@ func (f *factory) revisions(ctx context.Context, i *item) (all []revision, err e
 	default:
 		return nil, fmt.Errorf("no visitor method exists for {%s %s}", i.Group, i.Kind)
 	}
-	sorting.Stable(all, func(a, b revision) int { return int(a.number - b.number) })
+	lab.SortStable(all, func(a, b revision) int { return int(a.number - b.number) })
 	return all, nil
 }
 

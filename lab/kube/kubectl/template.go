@@ -9,7 +9,6 @@ import (
 
 	"k8s.io/client-go/util/jsonpath"
 
-	"quorumlab/lab/kube/gotemplate"
 	"quorumlab/lab/kube/object"
 )
 
@@ -71,7 +70,7 @@ func goTemplate(o *output, text string) (printer, error) {
 	if text == "" {
 		return nil, errNoTemplate
 	}
-	t, err := gotemplate.Parse("output", text, !o.missingKeys)
+	t, err := parseGoTemplate("output", text, !o.missingKeys)
 	if err != nil {
 		return nil, fmt.Errorf("error parsing template %s, %w", text, err)
 	}

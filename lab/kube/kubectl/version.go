@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
 )
 
 // Kustomize is the version of kustomize that is in kubectl.

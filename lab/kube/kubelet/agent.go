@@ -10,13 +10,13 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/kubeconfig"
+	"quorumlab/lab/kube/manifest"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/packages"
+	"quorumlab/lab/machine/packages"
 )
 
 // Config is the kubeconfig of a kubelet. A machine without one has static pods alone.

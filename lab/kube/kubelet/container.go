@@ -6,8 +6,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/program"
+	"quorumlab/lab/kube/manifest"
+	"quorumlab/lab/machine/shell"
 )
 
 // logKept is how many lines of a container can be read.
@@ -21,7 +21,7 @@ type container struct {
 	Created time.Time
 	pod     *pod
 	sandbox *podSandbox
-	program program.Program
+	program shell.Program
 	leaving bool // its pod wants another image, or the lab restarts it; guarded by the kubelet
 
 	mu    sync.Mutex
@@ -142,7 +142,7 @@ func (c *container) stop(grace time.Duration) {
 }
 
 // RestartContainer stops the container that runs a program. It starts again without waiting for its back-off.
-func (k *Kubelet) RestartContainer(running program.Program) {
+func (k *Kubelet) RestartContainer(running shell.Program) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, p := range k.pods {

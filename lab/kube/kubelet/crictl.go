@@ -12,8 +12,7 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const crictlUsage = `crictl inspects and stops containers on this machine.
@@ -57,7 +56,7 @@ const InContainer = "container"
 type crictl struct {
 	*shell.Process
 	k     *Kubelet
-	given options.Set
+	given shell.OptionSet
 	args  []string
 }
 
@@ -89,7 +88,7 @@ func (k *Kubelet) Crictl(p *shell.Process, up bool) int {
 			words, behind = words[:at], words[at:]
 		}
 	}
-	given, rest, err := options.Parse(words, v.options...)
+	given, rest, err := shell.ParseOptions(words, v.options...)
 	if err != nil {
 		return p.Fail("%v", err)
 	}

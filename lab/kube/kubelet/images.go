@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/kube/manifest"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 // There is no registry in a world: pulling is looking an image up here. These are images that
@@ -97,7 +97,7 @@ type pull struct {
 	image, reason, why string
 	when               time.Time
 	waits              bool // the next attempt is some time away
-	program.Backoff
+	shell.Backoff
 }
 
 // tellsAttempt is how long a pod's status shows the error of an attempt, before it shows that the

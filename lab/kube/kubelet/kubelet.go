@@ -13,11 +13,11 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/kube/manifest"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 // Manifests is the folder that a kubelet of kubeadm reads.
@@ -39,7 +39,7 @@ type Machine interface {
 	Name() string
 	Files() *files.FS
 	// Run starts a program. It returns at once.
-	Run(program.Start) program.Program
+	Run(shell.ProgramStart) shell.Program
 	// PID gives the number of the next process.
 	PID() int
 	Address() string
@@ -91,7 +91,7 @@ type pod struct {
 	restarts   map[string]int // of containers, before the machine lost its power; nil: nobody has looked
 	ending     bool
 	containers []*container // of each name the last two, the newest last
-	backoff    map[string]*program.Backoff
+	backoff    map[string]*shell.Backoff
 	pulls      map[string]*pull // of containers whose images are not there
 	told       map[string]bool  // what was logged of it
 }
@@ -264,7 +264,7 @@ func (k *Kubelet) podOf(want *manifest.Pod, now time.Time) *pod {
 			return nil
 		}
 	}
-	p := &pod{Pod: want, name: want.Metadata.Name, podSandbox: &podSandbox{id: k.newID(), created: now}, grace: grace, backoff: map[string]*program.Backoff{}, pulls: map[string]*pull{}, told: map[string]bool{}}
+	p := &pod{Pod: want, name: want.Metadata.Name, podSandbox: &podSandbox{id: k.newID(), created: now}, grace: grace, backoff: map[string]*shell.Backoff{}, pulls: map[string]*pull{}, told: map[string]bool{}}
 	if want.Static() {
 		p.name += "-" + k.nodeName()
 	}
@@ -320,7 +320,7 @@ func (k *Kubelet) keep(p *pod, spec *manifest.Container, now time.Time) {
 	}
 	b := p.backoff[spec.Name]
 	if b == nil {
-		b = new(program.Backoff)
+		b = new(shell.Backoff)
 		p.backoff[spec.Name] = b
 	}
 	if last != nil {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // Logs is the folder of containers' logs, /var/log/pods: a folder for each pod, one in it

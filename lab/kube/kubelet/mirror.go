@@ -4,8 +4,8 @@ import (
 	"context"
 	"time"
 
+	"quorumlab/lab/kube/manifest"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/manifest"
 )
 
 // Annotations of mirror pods, by which people and the API server see static ones.

@@ -8,8 +8,8 @@ import (
 	"path"
 	"slices"
 
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/program"
+	"quorumlab/lab/kube/manifest"
+	"quorumlab/lab/machine/shell"
 )
 
 // This file tells the grader what the kubelet would start next. Nothing here changes the machine.
@@ -43,27 +43,27 @@ func (k *Kubelet) wanted(container string) *manifest.Pod {
 }
 
 // NextStart returns the process that the container of a static Pod would run at its next start, or why it would not.
-func (k *Kubelet) NextStart(container string) (program.Start, error) {
+func (k *Kubelet) NextStart(container string) (shell.ProgramStart, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	want := k.wanted(container)
 	if want == nil {
-		return program.Start{}, fmt.Errorf("%s has no valid manifest for it", Manifests)
+		return shell.ProgramStart{}, fmt.Errorf("%s has no valid manifest for it", Manifests)
 	}
 	if err := k.manifestProblem(want); err != nil {
-		return program.Start{}, err
+		return shell.ProgramStart{}, err
 	}
 	i := slices.IndexFunc(k.pods, func(p *pod) bool { return p.UID == want.UID })
 	if i < 0 || k.pods[i].workload == nil {
-		return program.Start{}, errors.New("the kubelet has not started it yet")
+		return shell.ProgramStart{}, errors.New("the kubelet has not started it yet")
 	}
 	w := k.pods[i].workload
 	if w.problem != nil {
-		return program.Start{}, w.problem
+		return shell.ProgramStart{}, w.problem
 	}
 	given := w.container(container)
 	if reason, _ := unavailable(given.Text("image")); reason != "" {
-		return program.Start{}, fmt.Errorf("%s: %s", reason, given.Text("image"))
+		return shell.ProgramStart{}, fmt.Errorf("%s: %s", reason, given.Text("image"))
 	}
 	s := w.process(given, path.Join(k.pods[i].own(), container, "next", "rootfs"))
 	s.Image = given.Text("image")

@@ -7,9 +7,9 @@ import (
 	"time"
 	"uuid"
 
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/registry"
+	"quorumlab/lab/kube/registry"
 )
 
 // The pace of what a node says of itself (1.35).

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"strings"
 
+	"quorumlab/lab/kube/manifest"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/manifest"
 )
 
 // The lists of containers that a pod may have beside the one of all pods. The first ones run one

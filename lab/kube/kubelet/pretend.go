@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 // pretended is the program of a container that the API server wants: there is nothing in its
@@ -26,7 +26,7 @@ const leaves = time.Second
 var shells = []string{"busybox", "alpine", "ubuntu", "debian", "bash", "hello-world"}
 
 // pretend starts the program of a container.
-func pretend(c *container, ended func(exit int)) program.Program {
+func pretend(c *container, ended func(exit int)) shell.Program {
 	p := &pretended{ended: ended}
 	args := append(append([]string(nil), c.Command...), c.Args...)
 	lasts, exit := time.Duration(0), 0
@@ -123,7 +123,7 @@ func (p *pretended) Stop() {
 }
 
 // Kill implements program.Program.
-func (p *pretended) Kill() { go p.end(program.ExitKilled) }
+func (p *pretended) Kill() { go p.end(shell.ExitKilled) }
 
 // Ready implements program.Program.
 func (p *pretended) Ready() bool { return true }

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/kube/manifest"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/manifest"
 )
 
 // withListeners are the programs whose probed ports the lab simulates. Others are probed at any port.

@@ -8,8 +8,8 @@ import (
 
 	yaml "go.yaml.in/yaml/v2"
 
-	"quorumlab/lab/program"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/secure"
 )
 
 // settings are what the kubelet's flags and configuration file select.
@@ -24,7 +24,7 @@ func (k *Kubelet) Main(ctx context.Context, args []string, log func(line string)
 	s, err := k.readSettings(args, log)
 	if err != nil {
 		log(fmt.Sprintf(`"command failed" err="%v"`, err))
-		return program.ExitFailed
+		return shell.ExitFailed
 	}
 	k.run(ctx, s, log)
 	return 0

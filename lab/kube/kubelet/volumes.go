@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 // podDirectory holds the volumes that are deleted with a Pod.
@@ -87,7 +87,7 @@ func prepareHostPath(disk *files.FS, name, kind string) error {
 
 // placeOf returns the mapping from a container's paths to the host's.
 func (w *workload) placeOf(c object.Object, root string) func(string) string {
-	mounts := program.Mounts{"/": root}
+	mounts := shell.Mounts{"/": root}
 	for _, m := range c.Items("volumeMounts") {
 		mounts[files.Clean(m.Text("mountPath"))] = path.Join(w.volumes[m.Text("name")], files.Clean(m.Text("subPath")))
 	}

@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
 )
 
 // workload holds what the containers of a Pod need to run their commands on the machine. Application Pods have none,
@@ -157,9 +157,9 @@ func (w *workload) container(name string) object.Object {
 }
 
 // process describes a container's process. root is the host directory for its files outside volumes.
-func (w *workload) process(c object.Object, root string) program.Start {
+func (w *workload) process(c object.Object, root string) shell.ProgramStart {
 	env := w.env[c.Text("name")]
-	s := program.Start{User: "root", Dir: c.Text("workingDir"), Args: commandOf(c), Place: w.placeOf(c, root)}
+	s := shell.ProgramStart{User: "root", Dir: c.Text("workingDir"), Args: commandOf(c), Place: w.placeOf(c, root)}
 	s.PodNetwork = !w.True("spec", "hostNetwork")
 	s.HostAliases = map[string]string{}
 	for _, alias := range w.Items("spec", "hostAliases") {

@@ -13,8 +13,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/kube/object"
 )
 
@@ -92,7 +92,7 @@ func Build(fs *files.FS, working, folder string, warnings io.Writer) ([]object.O
 	}
 	refer(all)
 	if k.SortOptions.Order != "fifo" {
-		sorting.Stable(all, inOrder)
+		lab.SortStable(all, inOrder)
 	}
 	objects := make([]object.Object, len(all))
 	for i, t := range all {

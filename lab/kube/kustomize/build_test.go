@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // TestOddKustomizations: what makes little sense is done or refused, and never ends the world.

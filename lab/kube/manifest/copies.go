@@ -5,7 +5,7 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // Copies returns the other files in a manifest's directory that define the same static Pod. The manifest must be named

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 )

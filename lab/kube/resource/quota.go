@@ -1,5 +1,4 @@
-// Package quota counts what objects take of their namespace's quotas.
-package quota
+package resource
 
 import (
 	"fmt"
@@ -8,16 +7,17 @@ import (
 	"strings"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/kube/resource"
 )
+
+// This file counts what objects take of their namespace's quotas.
 
 // Amounts are by the names that quotas have for them, such as pods and requests.cpu.
 type Amounts map[string]object.Quantity
 
 var one = object.Quantity{Milli: 1000}
 
-// Of gives what an object takes.
-func Of(t *resource.Type, o object.Object) Amounts {
+// QuotaUsage gives what an object takes.
+func QuotaUsage(t *Type, o object.Object) Amounts {
 	a := Amounts{"count/" + t.Name(): one}
 	phase := o.Text("status", "phase")
 	if t.Kind == "Pod" && (phase == "Succeeded" || phase == "Failed") {
@@ -73,8 +73,8 @@ func computed(container object.Object) Amounts {
 	return a
 }
 
-// Covers tells whether a quota is about an object: one with scopes is about some pods only.
-func Covers(quota object.Object, t *resource.Type, o object.Object) bool {
+// QuotaCovers tells whether a quota is about an object: one with scopes is about some pods only.
+func QuotaCovers(quota object.Object, t *Type, o object.Object) bool {
 	scopes := slices.Clone(quota.List("spec", "scopes"))
 	for _, e := range quota.Items("spec", "scopeSelector", "matchExpressions") {
 		if e.Text("scopeName") != "PriorityClass" {
@@ -95,8 +95,8 @@ func Covers(quota object.Object, t *resource.Type, o object.Object) bool {
 // explicit are the amounts that every container has to name where a quota limits them.
 var explicit = []string{"cpu", "limits.cpu", "limits.memory", "memory", "requests.cpu", "requests.memory"}
 
-// Charge gives what is used of a quota with a new object, or says why it is too much.
-func Charge(quota, o object.Object, asked Amounts) (object.Map, error) {
+// ChargeQuota gives what is used of a quota with a new object, or says why it is too much.
+func ChargeQuota(quota, o object.Object, asked Amounts) (object.Map, error) {
 	hard, used := quota.Map("status", "hard"), quota.Map("status", "used")
 	var missing []string
 	for _, name := range explicit {
@@ -137,8 +137,8 @@ func Charge(quota, o object.Object, asked Amounts) (object.Map, error) {
 	return next, nil
 }
 
-// Refund gives what is used of a quota without an object.
-func Refund(quota object.Object, had Amounts) object.Map {
+// RefundQuota gives what is used of a quota without an object.
+func RefundQuota(quota object.Object, had Amounts) object.Map {
 	next := maps.Clone(quota.Map("status", "used"))
 	for name := range next {
 		is, _ := object.ParseQuantity(next[name])
@@ -148,20 +148,20 @@ func Refund(quota object.Object, had Amounts) object.Map {
 	return next
 }
 
-// Types are those that a quota counts.
-func Types(quota object.Object) (all []*resource.Type) {
+// QuotaTypes are those that a quota counts.
+func QuotaTypes(quota object.Object) (all []*Type) {
 	for _, name := range slices.Sorted(maps.Keys(quota.Map("spec", "hard"))) {
 		counted, ok := strings.CutPrefix(name, "count/")
 		plural, group, _ := strings.Cut(counted, ".")
 		if !ok {
 			plural, group = strings.TrimSuffix(strings.TrimSuffix(name, ".nodeports"), ".loadbalancers"), ""
 		}
-		t := resource.Of(group, plural)
+		t := Of(group, plural)
 		switch {
 		case strings.HasSuffix(name, "requests.storage") || strings.HasSuffix(name, "/persistentvolumeclaims"):
-			t = resource.Of("", "persistentvolumeclaims")
+			t = Of("", "persistentvolumeclaims")
 		case t == nil && !ok:
-			t = resource.Of("", "pods") // cpu, limits.memory
+			t = Of("", "pods") // cpu, limits.memory
 		}
 		if t != nil && !slices.Contains(all, t) {
 			all = append(all, t)

@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strings"
 
-	"quorumlab/lab/http1"
+	"quorumlab/lab/network/http1"
 )
 
 // HTTP answers a request of curl's: JSON that people can read.

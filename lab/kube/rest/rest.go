@@ -13,8 +13,8 @@ import (
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/rpc"
+	"quorumlab/lab/network/secure"
 )
 
 // Request is one to an API server.

@@ -1,6 +1,4 @@
-// Package fit knows which node a pod may run on: by its labels, its taints, its resources and the
-// volumes that it has; and which volume a claim gets.
-package fit
+package scheduler
 
 import (
 	"strconv"
@@ -8,6 +6,9 @@ import (
 
 	"quorumlab/lab/kube/object"
 )
+
+// The code in fit*.go knows which node a pod may run on: by its labels, its taints, its resources and the
+// volumes that it has; and which volume a claim gets.
 
 // Changed tells whether a node has changed in what matters to pods; its heartbeats do not.
 func Changed(was, is object.Object) bool {

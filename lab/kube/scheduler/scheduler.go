@@ -10,12 +10,11 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/kube/controller/informer"
-	"quorumlab/lab/kube/crash"
+	"quorumlab/lab/kube"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/kube/scheduler/fit"
 )
 
 var (
@@ -65,7 +64,7 @@ func Run(ctx context.Context, c rest.Client, host string) {
 // helps tells whether a change may make room for a pod that had none.
 func (s *scheduler) helps(n *informer.News) bool {
 	if n.Type == nodes {
-		return n.Was == nil || n.Is != nil && fit.Changed(n.Was, n.Is)
+		return n.Was == nil || n.Is != nil && Changed(n.Was, n.Is)
 	}
 	return n.Type == pods && n.Was.Text("spec", "nodeName") != "" && (n.Is == nil || over(n.Is) && !over(n.Was))
 }
@@ -134,7 +133,7 @@ func on(pod object.Object, node string) object.Object {
 // choose gives the best node for a pod, or why there is none: the one with the fewest of its
 // siblings, then the one with the least to do.
 func (s *scheduler) choose(pod object.Object, placed []object.Object) (best, why string) {
-	defer crash.Hold(func(panicked string) { best, why = "", "running the plugins: "+panicked })
+	defer kube.ContainPanic(func(panicked string) { best, why = "", "running the plugins: "+panicked })
 	all := s.All(nodes, "")
 	if len(all) == 0 {
 		return "", "no nodes available to schedule pods"
@@ -143,17 +142,17 @@ func (s *scheduler) choose(pod object.Object, placed []object.Object) (best, why
 	if why != "" {
 		return "", fmt.Sprintf("0/%d nodes are available: %s. not found", len(all), why)
 	}
-	wants, owner := fit.Requests(pod), pod.Owner().Text("uid")
-	loads, siblings := map[string]*fit.Load{}, map[string]int{}
+	wants, owner := Requests(pod), pod.Owner().Text("uid")
+	loads, siblings := map[string]*Load{}, map[string]int{}
 	for _, node := range all {
-		loads[node.Name()] = &fit.Load{}
+		loads[node.Name()] = &Load{}
 	}
 	for _, other := range placed {
 		name := other.Text("spec", "nodeName")
 		if loads[name] == nil {
 			continue
 		}
-		loads[name].Add(fit.Requests(other))
+		loads[name].Add(Requests(other))
 		if owner != "" && other.Owner().Text("uid") == owner && other.Text("metadata", "deletionTimestamp") == "" {
 			siblings[name]++
 		}
@@ -161,12 +160,12 @@ func (s *scheduler) choose(pod object.Object, placed []object.Object) (best, why
 	reasons, full, taken := map[string]int{}, 0, inUse(claims, placed)
 	for _, node := range all {
 		name := node.Name()
-		r := fit.Refuse(pod, node, *loads[name], wants)
+		r := Refuse(pod, node, *loads[name], wants)
 		if len(r.Why) == 0 {
 			_, r = s.volumesOn(node, claims)
 		}
 		if len(r.Why) == 0 && taken {
-			r = fit.Refusal{Full: true, Why: []string{"node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod"}}
+			r = Refusal{Full: true, Why: []string{"node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod"}}
 		}
 		for _, one := range r.Why {
 			reasons[one]++

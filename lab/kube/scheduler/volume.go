@@ -5,10 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/lab/kube/controller/informer"
+	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
-	"quorumlab/lab/kube/scheduler/fit"
 )
 
 var (
@@ -23,7 +22,7 @@ func (s *scheduler) provides(n *informer.News) {
 		return
 	}
 	for _, pod := range s.All(pods, n.Is.Namespace()) {
-		if names := fit.Claims(pod); slices.Contains(names, n.Is.Name()) || n.Type != claims && len(names) > 0 {
+		if names := Claims(pod); slices.Contains(names, n.Is.Name()) || n.Type != claims && len(names) > 0 {
 			delete(s.tried, pod.UID())
 		}
 	}
@@ -31,7 +30,7 @@ func (s *scheduler) provides(n *informer.News) {
 
 // claimed gives the claims of a pod, or why it has to wait for one, on whatever node.
 func (s *scheduler) claimed(pod object.Object) (all []object.Object, why string) {
-	for _, name := range fit.Claims(pod) {
+	for _, name := range Claims(pod) {
 		c := s.One(claims, pod.Namespace(), name)
 		switch {
 		case c == nil:
@@ -52,7 +51,7 @@ func (s *scheduler) claimed(pod object.Object) (all []object.Object, why string)
 func inUse(claims, placed []object.Object) bool {
 	return slices.ContainsFunc(claims, func(c object.Object) bool {
 		return slices.Contains(c.List("spec", "accessModes"), "ReadWriteOncePod") && slices.ContainsFunc(placed, func(pod object.Object) bool {
-			return pod.Namespace() == c.Namespace() && slices.Contains(fit.Claims(pod), c.Name())
+			return pod.Namespace() == c.Namespace() && slices.Contains(Claims(pod), c.Name())
 		})
 	})
 }
@@ -63,20 +62,20 @@ func (s *scheduler) class(claim object.Object) object.Object {
 
 // volumesOn gives the volumes that claims have on a node, or would get there: nil for one that is
 // made when its place is known.
-func (s *scheduler) volumesOn(node object.Object, claims []object.Object) (chosen []object.Object, r fit.Refusal) {
+func (s *scheduler) volumesOn(node object.Object, claims []object.Object) (chosen []object.Object, r Refusal) {
 	free := s.All(volumes, "")
 	for _, c := range claims {
 		if name := c.Text("spec", "volumeName"); name != "" {
 			v := s.One(volumes, "", name)
-			if !fit.Reaches(v, node) {
-				return nil, fit.Refusal{Why: []string{"node(s) didn't match PersistentVolume's node affinity"}}
+			if !Reaches(v, node) {
+				return nil, Refusal{Why: []string{"node(s) didn't match PersistentVolume's node affinity"}}
 			}
 			chosen = append(chosen, v)
 			continue
 		}
-		v := fit.Volume(c, free, node, false)
-		if v == nil && s.class(c).Text("provisioner") == fit.NoProvisioner {
-			return nil, fit.Refusal{Why: []string{"node(s) didn't find available persistent volumes to bind"}}
+		v := Volume(c, free, node, false)
+		if v == nil && s.class(c).Text("provisioner") == NoProvisioner {
+			return nil, Refusal{Why: []string{"node(s) didn't find available persistent volumes to bind"}}
 		}
 		free = slices.DeleteFunc(free, func(other object.Object) bool { return other.Name() == v.Name() })
 		chosen = append(chosen, v)
@@ -95,13 +94,13 @@ func (s *scheduler) hold(ctx context.Context, pod object.Object, node string) (w
 		case c.Text("spec", "volumeName") != "" || v != nil && v.Text("spec", "claimRef", "uid") != "":
 		case v == nil:
 			wait = true
-			if c.Annotation(fit.SelectedNode) == "" {
+			if c.Annotation(SelectedNode) == "" {
 				next := c.Clone()
-				next.Set(node, "metadata", "annotations", fit.SelectedNode)
+				next.Set(node, "metadata", "annotations", SelectedNode)
 				_, err = s.Update(ctx, claims, next, "")
 			}
 		default:
-			_, err = s.Update(ctx, volumes, fit.Bind(v, c), "")
+			_, err = s.Update(ctx, volumes, Bind(v, c), "")
 		}
 		if err != nil {
 			return wait, err

@@ -13,7 +13,7 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // Config is what a program runs with.
@@ -591,7 +591,7 @@ func (in *interp) each(s *eachStmt) flow {
 	for key := range in.arrayOf(s.array) {
 		keys = append(keys, key)
 	}
-	sorting.Func(keys, byNumber)
+	lab.SortFunc(keys, byNumber)
 	for _, key := range keys {
 		in.setVariable(s.name, input(key))
 		switch f := in.statements(s.body); f {

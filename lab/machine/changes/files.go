@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // These bound the earlier contents that the record keeps.

@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 func TestOfTextFindsTheEditThatAddedIt(t *testing.T) {

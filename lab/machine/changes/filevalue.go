@@ -9,8 +9,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/shell"
 )
 
 // maxShownBytes is the size of the largest file whose content the journal has. A kubeconfig takes about 6 KB.

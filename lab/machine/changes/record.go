@@ -1,5 +1,9 @@
 // Package changes records what changed in a simulation, when, and which command started it. The code that makes a
 // change adds it, so nobody has to guess from the names of commands.
+//
+// Each entry has a shell.Author, which scripts, ssh and services inherit from the typed line. The learner's entries are
+// also change events, which debriefs read, and a journal has their old and new values. The first change of a typed line
+// is also an effect event, from which a lesson knows that the line changed something.
 package changes
 
 import (
@@ -8,7 +12,7 @@ import (
 	"sync"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const (

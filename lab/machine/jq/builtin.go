@@ -12,8 +12,8 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"quorumlab/lab/internal/sorting"
-	"quorumlab/lab/pcre"
+	"quorumlab/lab"
+	"quorumlab/lab/machine/pcre"
 )
 
 func signature(d *node) string { return fmt.Sprintf("%s/%d", d.name, len(d.params)) }
@@ -301,7 +301,7 @@ func fillTables() {
 			for name := range forms {
 				list = append(list, name)
 			}
-			sorting.Func(list, compare)
+			lab.SortFunc(list, compare)
 			return list, nil
 		},
 	}
@@ -422,7 +422,7 @@ func keyed(result func(list, keys []any) value) form {
 			}
 			pairs[i] = [2]any{one, key}
 		}
-		sorting.Stable(pairs, func(a, b [2]any) int { return compare(a[1], b[1]) })
+		lab.SortStable(pairs, func(a, b [2]any) int { return compare(a[1], b[1]) })
 		sorted, keys := make([]any, len(list)), make([]any, len(list))
 		for i, pair := range pairs {
 			sorted[i], keys[i] = pair[0], pair[1]
@@ -474,7 +474,7 @@ func length(_ *machine, v value, _ []value) (value, error) {
 func keysOf(m *machine, v value, args []value) (value, error) {
 	list, err := keysOf2(m, v, args)
 	if err == nil {
-		sorting.Func(list.([]any), compare)
+		lab.SortFunc(list.([]any), compare)
 	}
 	return list, err
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // get gives what is at a key, null where nothing is.
@@ -160,7 +160,7 @@ func setPath(v value, path []any, to value) (value, error) {
 // deletePaths gives a value without what is at some paths, the last ones first.
 func deletePaths(v value, paths []any) (value, error) {
 	paths = slices.Clone(paths)
-	sorting.Func(paths, func(a, b any) int { return compare(b, a) })
+	lab.SortFunc(paths, func(a, b any) int { return compare(b, a) })
 	for _, one := range paths {
 		path, ok := one.([]any)
 		if !ok {

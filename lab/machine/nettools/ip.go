@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const ipUsage = `Usage: ip [-4] [-br] [-o] address|link [show [dev] DEVICE]

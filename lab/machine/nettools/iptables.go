@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/internal/sorting"
-	"quorumlab/lab/shell"
+	"quorumlab/lab"
+	"quorumlab/lab/machine/shell"
 )
 
 const iptablesVersion = "iptables v1.8.10 (nf_tables)"
@@ -204,7 +204,7 @@ func (s *Stack) addCondition(r *request, option, argument string, negated bool) 
 		c.negated = negated
 		for _, one := range r.rules {
 			one.conditions = append(slices.Clone(one.conditions), c)
-			sorting.Func(one.conditions, func(a, b condition) int { return kindIndex(a.option) - kindIndex(b.option) })
+			lab.SortFunc(one.conditions, func(a, b condition) int { return kindIndex(a.option) - kindIndex(b.option) })
 			expanded = append(expanded, one)
 		}
 	}

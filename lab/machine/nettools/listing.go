@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // list prints chains as iptables -L does.

@@ -14,9 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/options"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/shell"
 )
 
 const (
@@ -29,7 +28,7 @@ const (
 // name any source address and port.
 func (s *Stack) Netcat(p *shell.Process) int {
 	instant := p.FS.IsReadOnly()
-	given, args, err := options.Parse(p.Args[1:], "z", "v", "n", "4", "l", "k", "h,help", "w=", "p=", "s=")
+	given, args, err := shell.ParseOptions(p.Args[1:], "z", "v", "n", "4", "l", "k", "h,help", "w=", "p=", "s=")
 	if err != nil {
 		return p.Fail("%v (the lab does not simulate other options)\n%s", err, ncUsage)
 	}
@@ -171,7 +170,7 @@ func relay(p *shell.Process, conn net.Conn, idle time.Duration) {
 	}
 }
 
-func (s *Stack) listen(p *shell.Process, given options.Set, args words) int {
+func (s *Stack) listen(p *shell.Process, given shell.OptionSet, args words) int {
 	address := "0.0.0.0"
 	if len(args) > 1 {
 		address, _ = s.resolve(args.next())

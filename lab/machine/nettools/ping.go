@@ -7,13 +7,12 @@ import (
 	"strconv"
 	"time"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // Ping is ping [-nq] [-c COUNT] [-i INTERVAL] [-W TIMEOUT] [-w DEADLINE] HOST.
 func (s *Stack) Ping(p *shell.Process) int {
-	given, args, err := options.Parse(p.Args[1:], "c=", "i=", "W=", "w=", "q", "n", "4")
+	given, args, err := shell.ParseOptions(p.Args[1:], "c=", "i=", "W=", "w=", "q", "n", "4")
 	count, countErr := strconv.Atoi(cmp.Or(given["c"], "1000000"))
 	interval, intervalOK := parseSeconds(given["i"], time.Second)
 	timeout, timeoutOK := parseSeconds(given["W"], 10*time.Second)

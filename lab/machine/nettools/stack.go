@@ -12,8 +12,8 @@ import (
 	"strings"
 	"sync"
 
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/shell"
 )
 
 // The network interfaces of every machine.

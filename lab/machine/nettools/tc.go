@@ -12,9 +12,9 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
-	"quorumlab/lab/shell"
 )
 
 const tcUsage = `Usage: tc qdisc add|change|replace dev DEVICE root|parent CLASS [handle ID] netem [delay TIME [JITTER]] [loss PERCENT]
@@ -277,7 +277,7 @@ func (s *Stack) addClassifier(q *queue, priority int, args words) error {
 		return errNoParent
 	}
 	q.filters = append(q.filters, f)
-	sorting.Stable(q.filters, func(a, b classifier) int { return cmp.Compare(a.priority, b.priority) })
+	lab.SortStable(q.filters, func(a, b classifier) int { return cmp.Compare(a.priority, b.priority) })
 	return nil
 }
 

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // Command is apt, apt-get, apt-cache, apt-mark and dpkg.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/executable"
+	"quorumlab/lab/machine/shell"
 )
 
 const unitFolder = "/usr/lib/systemd/system/"
@@ -82,7 +82,7 @@ func (a *apt) unpack(name, version string) (err error) {
 	c := contents[name]
 	version, _, _ = strings.Cut(version, "-")
 	for _, file := range c.programs {
-		err = errors.Join(err, a.FS.MkdirAll(path.Dir(file), 0o755), a.FS.WriteFile(file, executable.File(path.Base(file), version), 0o755))
+		err = errors.Join(err, a.FS.MkdirAll(path.Dir(file), 0o755), a.FS.WriteFile(file, shell.Executable(path.Base(file), version), 0o755))
 	}
 	for _, file := range slices.Sorted(maps.Keys(c.files)) {
 		err = errors.Join(err, a.FS.MkdirAll(path.Dir(file), 0o755))

@@ -10,9 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/executable"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/shell"
 )
 
 // Kubernetes is the version that machines begin with.
@@ -145,7 +144,7 @@ func Minor(version string) string {
 // Installed gives the version of one of Kubernetes' programs on a machine, such as v1.35.12.
 func Installed(disk *files.FS, name string) string {
 	data, _ := disk.ReadFile(shell.LookPath(disk, "/", "", name)) // without an executable, the package database decides
-	if _, version, _ := executable.Parse(data); version != "" {
+	if _, version, _ := shell.ParseExecutable(data); version != "" {
 		return "v" + version
 	}
 	for _, p := range read(disk) {

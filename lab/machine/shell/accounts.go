@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // useraddUtility is useradd [OPTION]... NAME.

@@ -8,7 +8,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // maxAliases bounds how many aliases one command may take the place of.
@@ -61,7 +61,7 @@ func replaceAliases(text string, aliases map[string]string, left *int) string {
 		}
 		return true
 	})
-	sorting.Func(places, func(a, b place) int { return int(b.word.Pos().Offset()) - int(a.word.Pos().Offset()) })
+	lab.SortFunc(places, func(a, b place) int { return int(b.word.Pos().Offset()) - int(a.word.Pos().Offset()) })
 	for _, one := range places {
 		if *left--; *left < 0 || len(text) > MaxLineBytes {
 			return text

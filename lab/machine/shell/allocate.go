@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // fallocateUtility is fallocate -l LENGTH FILE.

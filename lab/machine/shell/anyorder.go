@@ -1,6 +1,4 @@
-// Package options reads the options of commands that take them anywhere among their
-// arguments: -q, -n5, -n 5, --no-pager, --tail=5.
-package options
+package shell
 
 import (
 	"fmt"
@@ -8,20 +6,23 @@ import (
 	"strings"
 )
 
-// Set holds what was given, by the first name of each option.
-type Set map[string]string
+// This file reads the options of commands that take them anywhere among their
+// arguments: -q, -n5, -n 5, --no-pager, --tail=5.
+
+// OptionSet holds what was given, by the first name of each option.
+type OptionSet map[string]string
 
 // Has tells whether an option was given.
-func (s Set) Has(name string) bool { _, ok := s[name]; return ok }
+func (s OptionSet) Has(name string) bool { _, ok := s[name]; return ok }
 
-// Parse reads arguments. Each entry of known lists an option's names, separated by commas and followed by "=" if
+// ParseOptions reads arguments. Each entry of known lists an option's names, separated by commas and followed by "=" if
 // it takes a value ("n,lines="). It accepts the syntax of Parser.GoFlags.
-func Parse(args []string, known ...string) (given Set, rest []string, err error) {
-	return ParseLists(args, nil, known...)
+func ParseOptions(args []string, known ...string) (given OptionSet, rest []string, err error) {
+	return ParseOptionLists(args, nil, known...)
 }
 
-// ParseLists is like Parse, but the options named in lists can be repeated. Their values are joined with commas.
-func ParseLists(args, lists []string, known ...string) (given Set, rest []string, err error) {
+// ParseOptionLists is like Parse, but the options named in lists can be repeated. Their values are joined with commas.
+func ParseOptionLists(args, lists []string, known ...string) (given OptionSet, rest []string, err error) {
 	lookup := func(name string) (Option, bool) {
 		for _, entry := range slices.Backward(known) {
 			list, takesValue := strings.CutSuffix(entry, "=")
@@ -31,8 +32,8 @@ func ParseLists(args, lists []string, known ...string) (given Set, rest []string
 		}
 		return Option{}, false
 	}
-	given = Set{}
-	parser := Parser{Short: lookup, Long: lookup, GoFlags: true}
+	given = OptionSet{}
+	parser := OptionParser{Short: lookup, Long: lookup, GoFlags: true}
 	store := func(o Option, value string) {
 		if given.Has(o.Key) && slices.Contains(lists, o.Key) {
 			value = given[o.Key] + "," + value
@@ -51,8 +52,8 @@ type Option struct {
 	TakesValue bool
 }
 
-// Parser reads options as GNU getopt_long does, and returns its error messages.
-type Parser struct {
+// OptionParser reads options as GNU getopt_long does, and returns its error messages.
+type OptionParser struct {
 	// Short and Long look up an option by its letter or name.
 	Short, Long func(name string) (Option, bool)
 	// StopAtOperand treats everything from the first operand on as operands.
@@ -62,7 +63,7 @@ type Parser struct {
 }
 
 // Scan calls found for each option, in order, and returns the operands. "--" ends the options.
-func (p Parser) Scan(args []string, found func(o Option, value string)) (operands []string, err error) {
+func (p OptionParser) Scan(args []string, found func(o Option, value string)) (operands []string, err error) {
 	for len(args) > 0 && err == nil {
 		switch arg := args[0]; {
 		case arg == "--":
@@ -81,7 +82,7 @@ func (p Parser) Scan(args []string, found func(o Option, value string)) (operand
 	return operands, err
 }
 
-func (p Parser) isLong(arg string) bool {
+func (p OptionParser) isLong(arg string) bool {
 	if arg[1] == '-' || !p.GoFlags {
 		return arg[1] == '-'
 	}
@@ -91,7 +92,7 @@ func (p Parser) isLong(arg string) bool {
 }
 
 // long reads one long option and returns the remaining arguments.
-func (p Parser) long(arg string, rest []string, found func(Option, string)) ([]string, error) {
+func (p OptionParser) long(arg string, rest []string, found func(Option, string)) ([]string, error) {
 	name, value, hasValue := strings.Cut(arg, "=")
 	o, known := p.Long(strings.TrimPrefix(name[1:], "-"))
 	switch {
@@ -109,7 +110,7 @@ func (p Parser) long(arg string, rest []string, found func(Option, string)) ([]s
 }
 
 // short reads a group of letters and returns the remaining arguments.
-func (p Parser) short(arg string, rest []string, found func(Option, string)) ([]string, error) {
+func (p OptionParser) short(arg string, rest []string, found func(Option, string)) ([]string, error) {
 	for i := 1; i < len(arg); i++ {
 		switch o, known := p.Short(arg[i : i+1]); {
 		case !known:

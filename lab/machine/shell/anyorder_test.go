@@ -1,4 +1,4 @@
-package options
+package shell
 
 import (
 	"fmt"
@@ -18,7 +18,7 @@ func TestParse(t *testing.T) {
 		{[]string{"-z"}, "invalid option -- 'z'"},
 		{[]string{"--nosuch"}, "unrecognized option '--nosuch'"},
 	} {
-		given, rest, err := Parse(c.args, "unit,u=", "follow,f")
+		given, rest, err := ParseOptions(c.args, "unit,u=", "follow,f")
 		got := fmt.Sprint(map[string]string(given), " ", rest)
 		if err != nil {
 			got = err.Error()

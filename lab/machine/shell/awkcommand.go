@@ -5,8 +5,8 @@ import (
 	"io"
 	"strings"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/shell/awk"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/awk"
 )
 
 // awkUtility is awk [-F SEPARATOR] [-v NAME=VALUE]... (-f FILE | PROGRAM) [FILE]...

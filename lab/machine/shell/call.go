@@ -14,8 +14,7 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/executable"
+	"quorumlab/lab/disk/files"
 )
 
 // call runs a simple command. As in bash, its words are expanded before its files are opened, so that
@@ -310,7 +309,7 @@ func (r *runner) executeCommand(args []string) {
 	} else if text, ok := scriptOf(args[0]); ok {
 		r.utilityScript(args, text)
 	} else if r.inImage(args[0]) {
-		r.status = r.runBinary(path.Base(args[0]), executable.ImageVersion(r.container.Image), args[1:])
+		r.status = r.runBinary(path.Base(args[0]), ImageVersion(r.container.Image), args[1:])
 	} else {
 		r.status = r.file127(args)
 	}
@@ -411,7 +410,7 @@ func (r *runner) file127(args []string) int {
 // execFile runs an installed program, or a script with the options of its #! line.
 func (r *runner) execFile(name string, args []string) int {
 	data, _ := r.files.ReadFile(absolute(r.dir, name)) // runFile reports the error
-	program, version, isBinary := executable.Parse(data)
+	program, version, isBinary := ParseExecutable(data)
 	if (isBinary || r.supervised) && r.lookPath(name) == "" {
 		r.errorf("%s: Permission denied", name)
 		return 126

@@ -14,8 +14,7 @@ import (
 	"strings"
 	"time"
 
-	getopt "quorumlab/lab/internal/options"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 // cfsslRequest is cfssl's JSON form of a certificate request.
@@ -39,7 +38,7 @@ type cfsslProfile struct {
 
 // cfsslUtility is cfssl gencert, which etcd's documentation uses to create certificates.
 func cfsslUtility(p *Process) int {
-	o, args, err := getopt.Parse(p.Args[1:], "initca", "ca=", "ca-key=", "config=", "profile=", "hostname=", "cn=")
+	o, args, err := ParseOptions(p.Args[1:], "initca", "ca=", "ca-key=", "config=", "profile=", "hostname=", "cn=")
 	switch {
 	case err != nil:
 		return p.Misuse("%v", err)
@@ -87,7 +86,7 @@ func cfsslUtility(p *Process) int {
 }
 
 // profile returns the signing profile that the flags select. Like cfssl, it falls back to the default profile.
-func (r *cfsslRequest) profile(p *Process, o getopt.Set) (profile cfsslProfile, err error) {
+func (r *cfsslRequest) profile(p *Process, o OptionSet) (profile cfsslProfile, err error) {
 	if o.Has("initca") {
 		return cfsslProfile{cmp.Or(r.CA.Expiry, "43800h"), r.CA.Backdate, []string{"cert sign", "crl sign"}}, nil
 	}
@@ -113,7 +112,7 @@ func (r *cfsslRequest) profile(p *Process, o getopt.Set) (profile cfsslProfile, 
 	return profile, err
 }
 
-func (r *cfsslRequest) template(p *Process, o getopt.Set) (*x509.Certificate, error) {
+func (r *cfsslRequest) template(p *Process, o OptionSet) (*x509.Certificate, error) {
 	profile, err := r.profile(p, o)
 	if err != nil {
 		return nil, err
@@ -153,7 +152,7 @@ func (r *cfsslRequest) template(p *Process, o getopt.Set) (*x509.Certificate, er
 
 // cfssljsonUtility is cfssljson -bare NAME, which saves cfssl's output as NAME.pem, NAME-key.pem and NAME.csr.
 func cfssljsonUtility(p *Process) (code int) {
-	o, args, err := getopt.Parse(p.Args[1:], "bare", "f=")
+	o, args, err := ParseOptions(p.Args[1:], "bare", "f=")
 	if err != nil || !o.Has("bare") {
 		return p.Misuse("the lab simulates only -bare [-f FILE] NAME")
 	}

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // copyOptions are the long options that cp and mv share.

@@ -1,25 +1,24 @@
-// Package program is what supervisors and the programs that they keep know of each
-// other. A program ends in one way, whoever asked for it: its Ended is called.
-package program
+package shell
 
 import (
 	"path"
 	"time"
-
-	"quorumlab/lab/shell"
 )
 
-// Start says what to run.
-type Start struct {
+// The code in daemon*.go is what supervisors and the programs that they keep know of each
+// other. A program ends in one way, whoever asked for it: its Ended is called.
+
+// ProgramStart says what to run.
+type ProgramStart struct {
 	PID     int
 	Args    []string // the program's name first
 	Image   string   // of its container; "" if it has none
 	Environ []string // NAME=VALUE, sorted
 	User    string
-	Unit    string       // the systemd unit that starts it, if any
-	By      shell.Author // who started that unit, or the script that runs the program
-	Dir     string       // the working directory; "" is the root
-	Version string       // of the executable or image, without a "v"; set by the machine
+	Unit    string // the systemd unit that starts it, if any
+	By      Author // who started that unit, or the script that runs the program
+	Dir     string // the working directory; "" is the root
+	Version string // of the executable or image, without a "v"; set by the machine
 	// UnitText is the unit's file and drop-ins, as systemd has loaded them.
 	UnitText string
 	// IgnoresHangup is set if it starts with SIGHUP ignored, as under nohup. The Go runtime leaves it so.
@@ -44,7 +43,7 @@ type Start struct {
 }
 
 // Path returns the machine's path for a file that the program names, which may be relative to Dir.
-func (s Start) Path(name string) string {
+func (s ProgramStart) Path(name string) string {
 	if !path.IsAbs(name) {
 		name = path.Join("/", s.Dir, name)
 	}

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
 )
 
 // dateUtility shows the virtual wall clock, or another time: date [-u] [-d TEXT | -s TEXT | -r FILE] [-I[WHAT]] [+FORMAT].

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // ddUtility is dd [if=FILE] [of=FILE] [bs=BYTES] [count=N] [skip=N] [seek=N] [conv=notrunc] [status=none].

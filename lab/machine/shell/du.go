@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // duUtility is du [-s | -a | -d N] [-h | -k | -m | -b] [-c] [FILE]...

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // Exec runs another command from within one, as a child process: with the

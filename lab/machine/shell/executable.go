@@ -1,19 +1,20 @@
-// Package executable defines the file format of installed programs. An executable only names a program that is
-// compiled into the lab, and its version, so it can be copied, archived and replaced like any other file.
-package executable
+package shell
 
 import (
 	"bytes"
 	"strings"
 )
 
+// This file defines the file format of installed programs. An executable only names a program that is
+// compiled into the lab, and its version, so it can be copied, archived and replaced like any other file.
+
 const magic = "\x7fELF\x00quorumlab "
 
-// File returns the contents of the executable for a program. The version has no "v" prefix.
-func File(name, version string) []byte { return []byte(magic + name + " " + version + "\n") }
+// Executable returns the contents of the executable for a program. The version has no "v" prefix.
+func Executable(name, version string) []byte { return []byte(magic + name + " " + version + "\n") }
 
-// Parse returns the program and version of an executable. It reports false for any other file.
-func Parse(data []byte) (name, version string, ok bool) {
+// ParseExecutable returns the program and version of an executable. It reports false for any other file.
+func ParseExecutable(data []byte) (name, version string, ok bool) {
 	rest, ok := bytes.CutPrefix(data, []byte(magic))
 	if !ok {
 		return "", "", false

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
+	"quorumlab/lab/disk/files"
 )
 
 func mkdirUtility(p *Process) int {
@@ -327,9 +327,9 @@ func (l *lister) directory(name string, titled bool) {
 func (l *lister) print(entries []files.Entry) {
 	switch {
 	case l.o.has('t'):
-		sorting.Stable(entries, func(a, b files.Entry) int { return b.Time.Compare(a.Time) })
+		lab.SortStable(entries, func(a, b files.Entry) int { return b.Time.Compare(a.Time) })
 	case l.o.has('S'):
-		sorting.Stable(entries, func(a, b files.Entry) int { return int(b.Bytes - a.Bytes) })
+		lab.SortStable(entries, func(a, b files.Entry) int { return int(b.Bytes - a.Bytes) })
 	}
 	if l.o.has('r') {
 		slices.Reverse(entries)

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // findUtility walks trees in the order of names: find [PATH]... [EXPRESSION].

@@ -8,7 +8,7 @@ import (
 	"io/fs"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // gzipUtility is gzip [-c] [-d] [-k] [-f] [-t] [FILE]..., gunzip and zcat.

@@ -9,8 +9,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/jq"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/jq"
 )
 
 // jqRun is one call of jq.

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // large is a little more than the limit for a file and for what a utility keeps.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // lnUtility is ln -s [-f] [-n] TARGET... [LINK]; a link without -s is a copy of the file.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // deviceOf returns the block device that is mounted at a mount point.

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // Notice tells the learner, in one line, that the lab differs from a real system here. The line goes straight to the

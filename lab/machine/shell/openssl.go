@@ -23,8 +23,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/x509conf"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/network/pki"
 )
 
 // opensslUtility is openssl with the commands that people need for certificates.
@@ -303,7 +303,7 @@ func certificateText(c *x509.Certificate) string {
 func extensions(list []pkix.Extension, depth int, only string) string {
 	var b strings.Builder
 	for _, e := range list {
-		title, name, text := x509conf.Describe(e)
+		title, name, text := pki.DescribeExtension(e)
 		if only != "" && !slices.Contains(strings.Split(only, ","), name) {
 			continue
 		}

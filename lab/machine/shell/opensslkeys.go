@@ -17,7 +17,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 )
 
 // opensslGenrsa is openssl genrsa [-out FILE] [BITS].

@@ -14,7 +14,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/internal/x509conf"
+	"quorumlab/lab/network/pki"
 )
 
 // attributes are the parts of names.
@@ -54,7 +54,7 @@ func subject(p *Process, text string) ([]byte, error) {
 
 // configuredSubject returns the subject that a configuration file gives, in the form of -subj. It is empty if
 // openssl would prompt for it.
-func configuredSubject(config x509conf.Config, section string, batch bool) (name string) {
+func configuredSubject(config pki.OpenSSLConfig, section string, batch bool) (name string) {
 	prompts := config.Get(section, "prompt") != "no"
 	for _, s := range config[config.Get(section, "distinguished_name")] {
 		field, isDefault := strings.CutSuffix(s.Name[strings.IndexByte(s.Name, '.')+1:], "_default")
@@ -96,11 +96,11 @@ func opensslReq(p *Process, args []string) int {
 	}
 	// As in OpenSSL 3.2 and later, -extensions also applies to a request.
 	section = cmp.Or(o["reqexts"], o["extensions"], config.Get(section, "req_extensions"))
-	list, ok := addExtensions(p, nil, x509conf.Context{Config: config, Key: r.PublicKey}, section, o["addext"])
+	list, ok := addExtensions(p, nil, pki.ExtensionContext{Config: config, Key: r.PublicKey}, section, o["addext"])
 	if !ok {
 		return 1
 	}
-	r.ExtraExtensions, r.SignatureAlgorithm = x509conf.Present(list), x509.ECDSAWithSHA256
+	r.ExtraExtensions, r.SignatureAlgorithm = pki.WithoutEmptyExtensions(list), x509.ECDSAWithSHA256
 	if _, isRSA := key.(*rsa.PrivateKey); isRSA {
 		r.SignatureAlgorithm = x509.SHA256WithRSA
 	}
@@ -116,7 +116,7 @@ func opensslReq(p *Process, args []string) int {
 }
 
 // newRequest returns an unsigned request and its key. It reports errors and then returns nil.
-func newRequest(p *Process, o map[string]string, config x509conf.Config, section string) (*x509.CertificateRequest, crypto.Signer) {
+func newRequest(p *Process, o map[string]string, config pki.OpenSSLConfig, section string) (*x509.CertificateRequest, crypto.Signer) {
 	given := cmp.Or(o["subj"], configuredSubject(config, section, o["batch"] != ""))
 	if given == "" {
 		p.notSimulated(`the prompts of req: add -subj "/CN=NAME/O=GROUP", or set prompt = no in the -config file`)

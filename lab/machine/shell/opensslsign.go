@@ -15,14 +15,14 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/x509conf"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/network/pki"
 )
 
 // readOpensslConfig reads a configuration file, or the system's if name is empty. It reports errors and then
 // returns nil.
-func readOpensslConfig(p *Process, name string) x509conf.Config {
-	content := x509conf.Default
+func readOpensslConfig(p *Process, name string) pki.OpenSSLConfig {
+	content := pki.DefaultOpenSSLConfig
 	if r, done, err := p.input(cmp.Or(name, "/etc/ssl/openssl.cnf")); err == nil {
 		content = string(p.slurp(r))
 		done()
@@ -30,7 +30,7 @@ func readOpensslConfig(p *Process, name string) x509conf.Config {
 		fmt.Fprintf(p.Stderr, "Can't open %q for reading, %s\n", name, files.Reason(err))
 		return nil
 	}
-	config, err := x509conf.Parse(content, p.Env)
+	config, err := pki.ParseOpenSSLConfig(content, p.Env)
 	if err != nil {
 		fmt.Fprintf(p.Stderr, "%s: Error in config file %q, %v\n", p.Args[1], name, err)
 	}
@@ -38,26 +38,26 @@ func readOpensslConfig(p *Process, name string) x509conf.Config {
 }
 
 // addExtensions adds those of a section, if one is named, and the lines of -addext. It reports errors.
-func addExtensions(p *Process, list []pkix.Extension, c x509conf.Context, section, added string) ([]pkix.Extension, bool) {
+func addExtensions(p *Process, list []pkix.Extension, c pki.ExtensionContext, section, added string) ([]pkix.Extension, bool) {
 	settings, exists := c.Config[section]
 	if !exists && section != "" {
 		fmt.Fprintf(p.Stderr, "Error checking extension section %s\n", section)
 		return nil, false
 	}
-	more, err := x509conf.Parse(added, p.Env)
+	more, err := pki.ParseOpenSSLConfig(added, p.Env)
 	if err != nil {
 		fmt.Fprintf(p.Stderr, "Error in -addext, %v\n", err)
 		return nil, false
 	}
-	for _, s := range slices.Concat(settings, more[x509conf.Unnamed]) {
+	for _, s := range slices.Concat(settings, more[pki.UnnamedSection]) {
 		switch e, err := c.Extension(s); {
-		case errors.Is(err, x509conf.ErrNotSimulated):
+		case errors.Is(err, pki.ErrNotSimulated):
 			p.notSimulated("the extension " + s.Name)
 		case err != nil:
 			fmt.Fprintf(p.Stderr, "Error adding extensions: %v\n", err)
 			return nil, false
 		default:
-			list = x509conf.With(list, e)
+			list = pki.WithExtension(list, e)
 		}
 	}
 	return list, true
@@ -75,13 +75,13 @@ func digestOf(o map[string]string) crypto.Hash {
 
 // opensslSign is openssl x509 -req.
 func opensslSign(p *Process, o map[string]string) int {
-	var config x509conf.Config
+	var config pki.OpenSSLConfig
 	section := ""
 	if o["extfile"] != "" {
 		if config = readOpensslConfig(p, o["extfile"]); config == nil {
 			return 1
 		}
-		section = cmp.Or(o["extensions"], config.Get(x509conf.Unnamed, "extensions"), x509conf.Unnamed)
+		section = cmp.Or(o["extensions"], config.Get(pki.UnnamedSection, "extensions"), pki.UnnamedSection)
 	} else if o["extensions"] != "" {
 		fmt.Fprintln(p.Stderr, "Warning: ignoring -extensions option without -extfile")
 	}
@@ -95,14 +95,14 @@ func opensslSign(p *Process, o map[string]string) int {
 
 // signRequest writes a certificate with the extensions of a section. It is signed by -CA, or else by key, or else
 // by -key.
-func signRequest(p *Process, o map[string]string, r *x509.CertificateRequest, key crypto.Signer, config x509conf.Config, section string) int {
+func signRequest(p *Process, o map[string]string, r *x509.CertificateRequest, key crypto.Signer, config pki.OpenSSLConfig, section string) int {
 	days, err := strconv.Atoi(cmp.Or(o["days"], "30"))
 	if err != nil {
 		return p.Fail("Can't parse %q as a number", o["days"])
 	}
-	t := x509conf.Template{
-		Context: x509conf.Context{Config: config, Key: r.PublicKey},
-		Subject: r.RawSubject, NotBefore: p.Now(), NotAfter: p.Now().AddDate(0, 0, days), Hash: digestOf(o),
+	t := pki.ExactTemplate{
+		ExtensionContext: pki.ExtensionContext{Config: config, Key: r.PublicKey},
+		Subject:          r.RawSubject, NotBefore: p.Now(), NotAfter: p.Now().AddDate(0, 0, days), Hash: digestOf(o),
 	}
 	switch own := cmp.Or(o["signkey"], o["key"]); {
 	case o["CA"] != "":
@@ -120,7 +120,7 @@ func signRequest(p *Process, o map[string]string, r *x509.CertificateRequest, ke
 		t.Extensions = r.Extensions
 	}
 	var ok bool
-	if t.Extensions, ok = addExtensions(p, t.Extensions, t.Context, section, o["addext"]); !ok {
+	if t.Extensions, ok = addExtensions(p, t.Extensions, t.ExtensionContext, section, o["addext"]); !ok {
 		return 1
 	}
 	if t.Serial, err = nextSerial(p, o); err != nil {

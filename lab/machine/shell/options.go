@@ -1,10 +1,6 @@
 package shell
 
-import (
-	"strings"
-
-	getopt "quorumlab/lab/internal/options"
-)
+import "strings"
 
 // optionSet is the options a utility was given, by letter.
 type optionSet map[byte]string
@@ -36,22 +32,22 @@ func parseLeading(args []string, plain, valued string, names ...string) (optionS
 }
 
 func readOptions(args []string, plain, valued string, names []string, leading bool) (optionSet, []string, error) {
-	short := func(letter string) (getopt.Option, bool) {
+	short := func(letter string) (Option, bool) {
 		isSwitch := strings.Contains(plain, letter)
-		return getopt.Option{Key: letter, TakesValue: !isSwitch}, isSwitch || strings.Contains(valued, letter)
+		return Option{Key: letter, TakesValue: !isSwitch}, isSwitch || strings.Contains(valued, letter)
 	}
-	long := func(name string) (getopt.Option, bool) {
+	long := func(name string) (Option, bool) {
 		for _, entry := range names { // "letter=name"
 			if entry[2:] == name {
 				option, _ := short(entry[:1])
 				return option, true
 			}
 		}
-		return getopt.Option{}, false
+		return Option{}, false
 	}
 	o := optionSet{}
-	parser := getopt.Parser{Short: short, Long: long, StopAtOperand: leading}
-	operands, err := parser.Scan(args, func(option getopt.Option, value string) {
+	parser := OptionParser{Short: short, Long: long, StopAtOperand: leading}
+	operands, err := parser.Scan(args, func(option Option, value string) {
 		if o[option.Key[0]] = value; option.TakesValue {
 			o.take(option.Key[0], value)
 		}

@@ -7,7 +7,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/internal/shellparse"
+	"quorumlab/lab/machine/shellparse"
 )
 
 // errIncomplete asks for another line.

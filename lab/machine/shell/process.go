@@ -13,8 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
 )
 
 // Command runs a process and gives its exit code. It runs in the world's

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/jq"
+	"quorumlab/lab/machine/jq"
 )
 
 // pythonUtility is python3 -m json.tool [--sort-keys] [--compact] [--no-ensure-ascii] [FILE], and no more of Python.

@@ -6,17 +6,17 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/lab/pcre"
+	"quorumlab/lab/machine/pcre"
 )
 
-// matcher is a compiled regular expression: package regexp's, or lab/pcre's where
+// matcher is a compiled regular expression: package regexp's, or lab/machine/pcre's where
 // that cannot do it.
 type matcher interface {
 	MatchString(text string) bool
 	FindAllStringSubmatchIndex(text string, n int) [][]int
 }
 
-// backtracking is a matcher of lab/pcre's; failed is set if one took too long.
+// backtracking is a matcher of lab/machine/pcre's; failed is set if one took too long.
 type backtracking struct {
 	rx     *pcre.Regex
 	failed error

@@ -13,7 +13,7 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // runner executes syntax trees: a shell, or one of its subshells. One goroutine

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // sed runs a program over the lines of all files.

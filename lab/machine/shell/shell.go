@@ -15,8 +15,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
 )
 
 // The bounds of what one shell may take.

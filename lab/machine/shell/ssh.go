@@ -8,7 +8,7 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // prompt is what a shell asks with: # for root, and where machines have terminals of

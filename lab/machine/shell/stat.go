@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // ownerOf and groupOf name whom a file belongs to.

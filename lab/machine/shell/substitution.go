@@ -6,7 +6,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // firstFile is the descriptor that bash gives to the first <( ) of a command.

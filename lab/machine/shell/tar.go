@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // tarUtility is tar -c|-x|-t [-z] [-v] -f FILE [-C DIRECTORY] [--exclude=PATTERN] [NAME]...

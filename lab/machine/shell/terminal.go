@@ -9,8 +9,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
 )
 
 // maxPieceBytes bounds one output event.

@@ -10,7 +10,7 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // testClause runs `[[ ... ]]`.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 func headUtility(p *Process) int {

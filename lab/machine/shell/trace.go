@@ -9,8 +9,8 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/internal/shellparse"
 	"quorumlab/lab/event"
+	"quorumlab/lab/machine/shellparse"
 )
 
 // maxTracedBytes is how much of a failed command's output is reported.

@@ -12,8 +12,8 @@ import (
 	"time"
 
 	"quorumlab/internal/test/golden"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
 )
 
 // terminal drives one session as a page does and collects what it shows.

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab"
 )
 
 // signals by name; EXIT and ERR are the shell's own.
@@ -75,7 +75,7 @@ func trapBuiltin(r *runner, p *Process) int {
 
 func listSignals(p *Process) int {
 	names := slices.Collect(maps.Keys(signals))
-	sorting.Func(names, func(a, b string) int { return signals[a] - signals[b] })
+	lab.SortFunc(names, func(a, b string) int { return signals[a] - signals[b] })
 	for _, name := range names[1:] {
 		fmt.Fprintf(p.Stdout, "%2d) SIG%s\n", signals[name], name)
 	}

@@ -8,13 +8,12 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // Analyze is systemd-analyze, with the subcommands calendar and verify.
 func (m *Manager) Analyze(p *shell.Process) (code int) {
-	given, args, err := options.Parse(p.Args[1:], "iterations=")
+	given, args, err := shell.ParseOptions(p.Args[1:], "iterations=")
 	iterations, countErr := strconv.ParseUint(cmp.Or(given["iterations"], "1"), 10, 10)
 	if err != nil || countErr != nil || len(args) < 2 || !listed("calendar verify", args[0]) {
 		return p.Fail("the lab does not simulate this; use calendar [--iterations N] EXPRESSION, or verify UNIT")

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/files"
+	"quorumlab/lab/disk/files"
 )
 
 // config is the settings of a unit file and its drop-ins.

@@ -10,10 +10,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/executable"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/shell"
 )
 
 // Exit codes for a process that could not be started, or that SIGTERM ended.
@@ -30,16 +28,16 @@ var exitNames = map[int]string{
 	exitChdir: "CHDIR", exitExec: "EXEC", exitStdout: "STDOUT", exitUser: "USER",
 }
 
-var exitSignals = map[int]string{program.ExitHangup: "1/HUP", program.ExitKilled: "9/KILL"}
+var exitSignals = map[int]string{shell.ExitHangup: "1/HUP", shell.ExitKilled: "9/KILL"}
 
 // process is one execution of a command of a service.
 type process struct {
-	program.Program // nil if it could not be started
-	pid             int
-	args            []string
-	mayFail         bool // the command has the prefix "-"
-	exited          bool
-	exit            int
+	shell.Program // nil if it could not be started
+	pid           int
+	args          []string
+	mayFail       bool // the command has the prefix "-"
+	exited        bool
+	exit          int
 }
 
 func (p *process) running() bool { return p != nil && !p.exited }
@@ -90,10 +88,10 @@ func (m *Manager) spawn(u *unit, key, command string) *process {
 }
 
 // describeStart returns the process of one of a unit's commands, and whether the command has the prefix "-".
-func (u *unit) describeStart(command string, environ map[string]string) (s program.Start, mayFail bool) {
+func (u *unit) describeStart(command string, environ map[string]string) (s shell.ProgramStart, mayFail bool) {
 	line := strings.TrimLeft(command, "-+!:")
 	prefixes := strings.TrimSuffix(command, line)
-	s = program.Start{
+	s = shell.ProgramStart{
 		Args: splitWords(line), User: "root", Unit: u.name, Place: func(name string) string { return name },
 		UnitText: joinSources(u.sources),
 	}
@@ -112,7 +110,7 @@ func (u *unit) describeStart(command string, environ map[string]string) (s progr
 }
 
 // prepare sets up the directories and output of a process, or returns the exit code of the step that failed.
-func (m *Manager) prepare(u *unit, s *program.Start) (exit int, problem string) {
+func (m *Manager) prepare(u *unit, s *shell.ProgramStart) (exit int, problem string) {
 	disk := m.machine.Files()
 	if !shell.HasUser(disk, s.User) {
 		return exitUser, noSuchUser
@@ -120,7 +118,7 @@ func (m *Manager) prepare(u *unit, s *program.Start) (exit int, problem string) 
 	for _, name := range u.list("StateDirectory") {
 		dir, user := path.Join("/var/lib", name), cmp.Or(u.get("User"), "root")
 		if err := cmp.Or(disk.MkdirAll(dir, 0o755), disk.Chown(dir, user+":"+cmp.Or(u.get("Group"), user))); err != nil {
-			return program.ExitFailed, "Failed to set up special execution directory in /var/lib: " + files.Reason(err)
+			return shell.ExitFailed, "Failed to set up special execution directory in /var/lib: " + files.Reason(err)
 		}
 	}
 	if problem := m.enterDirectory(u, s); problem != "" {
@@ -143,7 +141,7 @@ func (m *Manager) prepare(u *unit, s *program.Start) (exit int, problem string) 
 const noSuchUser = "Failed to determine user credentials: No such process"
 
 // enterDirectory sets the working directory of a process, or returns why it cannot.
-func (m *Manager) enterDirectory(u *unit, s *program.Start) (problem string) {
+func (m *Manager) enterDirectory(u *unit, s *shell.ProgramStart) (problem string) {
 	dir, optional := strings.CutPrefix(strings.Replace(u.get("WorkingDirectory"), "~", "/root", 1), "-")
 	if _, err := m.machine.Files().Stat(dir); err == nil {
 		s.Dir = dir
@@ -164,14 +162,14 @@ func (m *Manager) execProblem(args []string) string {
 			return fmt.Sprintf("Failed to execute %s: Argument list too long", args[0])
 		}
 	}
-	if _, _, binary := executable.Parse(text); err == nil && !binary && !bytes.HasPrefix(text, []byte("#!")) {
+	if _, _, binary := shell.ParseExecutable(text); err == nil && !binary && !bytes.HasPrefix(text, []byte("#!")) {
 		return fmt.Sprintf("Failed to execute %s: Exec format error", args[0])
 	}
 	return ""
 }
 
 // openOutput returns a function that writes a line to a StandardOutput= destination.
-func (m *Manager) openOutput(u *unit, s *program.Start, destination string) (func(line string), error) {
+func (m *Manager) openOutput(u *unit, s *shell.ProgramStart, destination string) (func(line string), error) {
 	mode, name, toFile := strings.Cut(destination, ":")
 	if mode == "null" {
 		return func(string) {}, nil
@@ -198,7 +196,7 @@ func (m *Manager) openOutput(u *unit, s *program.Start, destination string) (fun
 
 // checkExit reports whether a process succeeded, and otherwise records the failure in u.result.
 func (m *Manager) checkExit(u *unit, p *process) bool {
-	clean := (p.exit == exitTerminated || p.exit == program.ExitHangup) && u.get("Type") != "oneshot" ||
+	clean := (p.exit == exitTerminated || p.exit == shell.ExitHangup) && u.get("Type") != "oneshot" ||
 		slices.Contains(u.list("SuccessExitStatus"), strconv.Itoa(p.exit))
 	if p.exit == 0 || p.mayFail || p == u.main && clean {
 		return true

@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // links returns the symbolic links that enable a unit.
@@ -102,7 +101,7 @@ func (c *control) reportChange(err error, message string) int {
 }
 
 // edit is systemctl edit. The caller must not hold mu.
-func (m *Manager) edit(p *shell.Process, name string, given options.Set) int {
+func (m *Manager) edit(p *shell.Process, name string, given shell.OptionSet) int {
 	disk, sources, file := m.machine.Files(), m.read(name), path.Join(own, name+".d", "override.conf")
 	if sources == nil && !given.Has("force") {
 		return p.Fail("No files found for %s.", name)

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // minRestartDelay keeps units that restart or trigger each other from looping without time passing.

@@ -13,8 +13,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // journalKept is how many lines a machine remembers.
@@ -76,7 +75,7 @@ func (j *journal) from(n int) ([]entry, int) {
 
 // Journalctl is the command.
 func (m *Manager) Journalctl(p *shell.Process) int {
-	given, rest, err := options.ParseLists(p.Args[1:], []string{"unit"},
+	given, rest, err := shell.ParseOptionLists(p.Args[1:], []string{"unit"},
 		"disk-usage", "rotate", "vacuum-size=", "vacuum-time=",
 		"unit,u=", "follow,f", "lines,n=", "no-pager", "pager-end,e", "catalog,x", "reverse,r", "since,S=", "until,U=",
 		"boot,b", "output,o=", "priority,p=", "grep,g=", "identifier,t=", "dmesg,k",
@@ -134,7 +133,7 @@ func (m *Manager) Journalctl(p *shell.Process) int {
 }
 
 // filter returns a function that selects the entries that the options of journalctl ask for.
-func (j *journal) filter(given options.Set, now time.Time) (func(entry) bool, error) {
+func (j *journal) filter(given shell.OptionSet, now time.Time) (func(entry) bool, error) {
 	since, sinceErr := instant(given["since"], now)
 	until, untilErr := instant(given["until"], now)
 	level := cmp.Or(given["priority"], "debug")

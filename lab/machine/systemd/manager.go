@@ -11,9 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/machine/shell"
 )
 
 // The directories of unit files.
@@ -38,7 +37,7 @@ type Machine interface {
 	Name() string
 	Files() *files.FS
 	// Run starts a program. It returns at once.
-	Run(program.Start) program.Program
+	Run(shell.ProgramStart) shell.Program
 	// PID gives the number of the next process.
 	PID() int
 	// Knows tells whether there is a program at a path.

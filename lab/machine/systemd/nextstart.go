@@ -7,8 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/program"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // This file tells the grader what the files on disk would start, whatever systemd has loaded.
@@ -56,19 +55,19 @@ func (m *Manager) nextBoot() (units []*unit) {
 
 // NextStart returns the main process that a service would get after a daemon-reload, or why systemd could not start it.
 // It takes the steps of spawn that change nothing.
-func (m *Manager) NextStart(name string) (program.Start, error) {
+func (m *Manager) NextStart(name string) (shell.ProgramStart, error) {
 	u := &unit{name: named(name)}
 	switch {
 	case !m.load(u):
-		return program.Start{}, fmt.Errorf("the unit %s was not found", u.name)
+		return shell.ProgramStart{}, fmt.Errorf("the unit %s was not found", u.name)
 	case u.masked:
-		return program.Start{}, fmt.Errorf("the unit %s is masked", u.name)
+		return shell.ProgramStart{}, fmt.Errorf("the unit %s is masked", u.name)
 	case u.invalid:
-		return program.Start{}, fmt.Errorf("the unit %s has a bad setting", u.name)
+		return shell.ProgramStart{}, fmt.Errorf("the unit %s has a bad setting", u.name)
 	}
 	environ, err := u.environment(m.machine.Files())
 	if err != nil {
-		return program.Start{}, fmt.Errorf("an environment file of %s cannot be loaded: %w", u.name, err)
+		return shell.ProgramStart{}, fmt.Errorf("an environment file of %s cannot be loaded: %w", u.name, err)
 	}
 	s, _ := u.describeStart(u.get("ExecStart"), environ)
 	if !shell.HasUser(m.machine.Files(), s.User) {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // logicalLines returns the lines of a unit or environment file, without comments and with continuations joined.

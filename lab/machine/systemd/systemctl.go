@@ -9,8 +9,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/options"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const systemctlUsage = `systemctl controls the services and timers of this machine.
@@ -31,7 +30,7 @@ type control struct {
 	*shell.Process
 	*Manager
 	verb  string
-	given options.Set
+	given shell.OptionSet
 }
 
 // queries are the subcommands that only read a unit, and actions are those that change one.
@@ -51,7 +50,7 @@ var (
 
 // Systemctl is the command.
 func (m *Manager) Systemctl(p *shell.Process) int {
-	given, args, err := options.ParseLists(p.Args[1:], []string{"property", "state", "type"},
+	given, args, err := shell.ParseOptionLists(p.Args[1:], []string{"property", "state", "type"},
 		"now", "no-pager", "full,l", "lines,n=", "quiet,q", "all,a", "type,t=", "state=", "failed", "no-block", "force,f",
 		"signal,s=", "output,o=", "property,p=", "value", "help,h", "no-legend", "plain", "system")
 	switch {

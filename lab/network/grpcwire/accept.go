@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 const (

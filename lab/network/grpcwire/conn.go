@@ -9,7 +9,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // HTTP/2's frame types, flags and error codes (RFC 9113).

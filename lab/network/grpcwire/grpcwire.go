@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"quorumlab/lab/network"
-	"quorumlab/lab/rpc"
+	"quorumlab/lab/network/rpc"
 )
 
 // Codes maps the names of gRPC's status codes to their numbers, and to the HTTP status that a gateway returns.

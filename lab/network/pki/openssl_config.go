@@ -1,6 +1,4 @@
-// Package x509conf reads OpenSSL configuration files, encodes the X.509 extensions that they describe, and signs
-// certificates that have exactly those extensions.
-package x509conf
+package pki
 
 import (
 	"errors"
@@ -10,8 +8,11 @@ import (
 	"strings"
 )
 
-// Default is the content of /etc/ssl/openssl.cnf.
-const Default = `[ req ]
+// The code in openssl*.go reads OpenSSL configuration files, encodes the X.509 extensions that they describe, and signs
+// certificates that have exactly those extensions.
+
+// DefaultOpenSSLConfig is the content of /etc/ssl/openssl.cnf.
+const DefaultOpenSSLConfig = `[ req ]
 default_bits = 2048
 distinguished_name = req_distinguished_name
 x509_extensions = v3_ca
@@ -31,8 +32,8 @@ authorityKeyIdentifier = keyid:always,issuer
 basicConstraints = critical,CA:true
 `
 
-// Unnamed is the section before the first heading.
-const Unnamed = "default"
+// UnnamedSection is the section before the first heading.
+const UnnamedSection = "default"
 
 // maxValueBytes is OpenSSL's limit on a value after variable expansion.
 const maxValueBytes = 64 << 10
@@ -40,12 +41,12 @@ const maxValueBytes = 64 << 10
 // Setting is one line of a section.
 type Setting struct{ Name, Value string }
 
-// Config holds the settings of each section, in order.
-type Config map[string][]Setting
+// OpenSSLConfig holds the settings of each section, in order.
+type OpenSSLConfig map[string][]Setting
 
-// Parse reads a configuration file. env resolves $ENV::NAME.
-func Parse(text string, env func(name string) (string, bool)) (Config, error) {
-	config, section := Config{Unnamed: nil}, Unnamed
+// ParseOpenSSLConfig reads a configuration file. env resolves $ENV::NAME.
+func ParseOpenSSLConfig(text string, env func(name string) (string, bool)) (OpenSSLConfig, error) {
+	config, section := OpenSSLConfig{UnnamedSection: nil}, UnnamedSection
 	for i, line := range strings.Split(strings.ReplaceAll(text, "\\\n", ""), "\n") {
 		line, _, _ = strings.Cut(line, "#")
 		line = strings.TrimSpace(line)
@@ -71,7 +72,7 @@ func Parse(text string, env func(name string) (string, bool)) (Config, error) {
 }
 
 // expand replaces $name, ${name} and $section::name.
-func (c Config) expand(section, value string, env func(string) (string, bool)) (_ string, err error) {
+func (c OpenSSLConfig) expand(section, value string, env func(string) (string, bool)) (_ string, err error) {
 	if !strings.Contains(value, "$") {
 		return value, nil
 	}
@@ -97,8 +98,8 @@ func (c Config) expand(section, value string, env func(string) (string, bool)) (
 }
 
 // Get returns a setting of a section, or else of the unnamed section, or else "".
-func (c Config) Get(section, name string) string {
-	for _, s := range slices.Concat(c[section], c[Unnamed]) {
+func (c OpenSSLConfig) Get(section, name string) string {
+	for _, s := range slices.Concat(c[section], c[UnnamedSection]) {
 		if s.Name == name {
 			return s.Value
 		}

@@ -1,4 +1,4 @@
-package x509conf
+package pki
 
 import (
 	"cmp"
@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// Describe returns an extension's heading, its name in configuration files, and its value as openssl prints it.
-func Describe(e pkix.Extension) (title, name, text string) {
+// DescribeExtension returns an extension's heading, its name in configuration files, and its value as openssl prints it.
+func DescribeExtension(e pkix.Extension) (title, name, text string) {
 	switch e.Id.String() {
 	case "2.5.29.14":
 		return "X509v3 Subject Key Identifier", "subjectKeyIdentifier", hexPairs(decode[[]byte](e))

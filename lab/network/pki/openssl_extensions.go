@@ -1,4 +1,4 @@
-package x509conf
+package pki
 
 import (
 	"crypto"
@@ -14,9 +14,9 @@ import (
 	"strings"
 )
 
-// Context is what extensions can refer to.
-type Context struct {
-	Config Config
+// ExtensionContext is what extensions can refer to.
+type ExtensionContext struct {
+	Config OpenSSLConfig
 	Key    crypto.PublicKey  // of the subject
 	Issuer *x509.Certificate // nil for a request or a self-signed certificate
 }
@@ -26,7 +26,7 @@ var ErrNotSimulated = errors.New("not simulated")
 
 // Extension encodes one setting, such as "keyUsage = critical, digitalSignature". Its Value is nil if the
 // certificate does not need it.
-func (c Context) Extension(s Setting) (e pkix.Extension, err error) {
+func (c ExtensionContext) Extension(s Setting) (e pkix.Extension, err error) {
 	var items []string
 	for item := range strings.SplitSeq(s.Value, ",") {
 		if item = strings.TrimSpace(item); item == "critical" {
@@ -87,7 +87,7 @@ func keyID(key crypto.PublicKey) []byte {
 	return sum[:]
 }
 
-func (c Context) authorityKeyID() any {
+func (c ExtensionContext) authorityKeyID() any {
 	id := keyID(c.Key)
 	if c.Issuer != nil {
 		id = c.Issuer.SubjectKeyId
@@ -113,7 +113,7 @@ func bitString(items []string, names string) (asn1.BitString, error) {
 	return bits, nil
 }
 
-func (c Context) alternativeNames(items []string) (names []asn1.RawValue, err error) {
+func (c ExtensionContext) alternativeNames(items []string) (names []asn1.RawValue, err error) {
 	var settings []Setting
 	for _, item := range items {
 		if section, ok := strings.CutPrefix(item, "@"); !ok {
@@ -188,7 +188,7 @@ func extendedKeyUsage(items []string) (ids []asn1.ObjectIdentifier, err error) {
 	return ids, nil
 }
 
-// With appends an extension to a list, and removes an earlier one of the same type.
-func With(list []pkix.Extension, e pkix.Extension) []pkix.Extension {
+// WithExtension appends an extension to a list, and removes an earlier one of the same type.
+func WithExtension(list []pkix.Extension, e pkix.Extension) []pkix.Extension {
 	return append(slices.DeleteFunc(list, func(old pkix.Extension) bool { return old.Id.Equal(e.Id) }), e)
 }

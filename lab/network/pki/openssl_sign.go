@@ -1,4 +1,4 @@
-package x509conf
+package pki
 
 import (
 	"crypto"
@@ -12,9 +12,9 @@ import (
 	"time"
 )
 
-// Template describes a certificate to sign.
-type Template struct {
-	Context
+// ExactTemplate describes a certificate to sign.
+type ExactTemplate struct {
+	ExtensionContext
 	Subject             []byte // DER
 	Serial              *big.Int
 	NotBefore, NotAfter time.Time
@@ -24,7 +24,7 @@ type Template struct {
 
 // Sign returns the certificate in DER. Like OpenSSL 3.0, it creates a version 1 certificate if there are no
 // extensions, which x509.CreateCertificate cannot. Guides rely on that: it is a valid CA without basicConstraints.
-func (t Template) Sign(key crypto.Signer) ([]byte, error) {
+func (t ExactTemplate) Sign(key crypto.Signer) ([]byte, error) {
 	public, err := x509.MarshalPKIXPublicKey(t.Key)
 	if err != nil {
 		return nil, err
@@ -65,7 +65,7 @@ func (t Template) Sign(key crypto.Signer) ([]byte, error) {
 }
 
 // withKeyIDs returns the extensions with the key identifiers that OpenSSL adds by default.
-func (t Template) withKeyIDs() []pkix.Extension {
+func (t ExactTemplate) withKeyIDs() []pkix.Extension {
 	list, defaults := slices.Clone(t.Extensions), []Setting{{"subjectKeyIdentifier", "hash"}}
 	if t.Issuer != nil {
 		defaults = append(defaults, Setting{"authorityKeyIdentifier", "keyid"})
@@ -76,10 +76,10 @@ func (t Template) withKeyIDs() []pkix.Extension {
 			list = append(list, e)
 		}
 	}
-	return Present(list)
+	return WithoutEmptyExtensions(list)
 }
 
-// Present removes the extensions that have no value.
-func Present(list []pkix.Extension) []pkix.Extension {
+// WithoutEmptyExtensions removes the extensions that have no value.
+func WithoutEmptyExtensions(list []pkix.Extension) []pkix.Extension {
 	return slices.DeleteFunc(list, func(e pkix.Extension) bool { return e.Value == nil })
 }

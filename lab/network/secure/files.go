@@ -9,7 +9,7 @@ import (
 	"io/fs"
 	"time"
 
-	"quorumlab/lab/internal/memo"
+	"quorumlab/lab"
 )
 
 // Files are the certificate files of one end, as etcd's flags and etcdctl's
@@ -146,7 +146,7 @@ type PairError struct {
 
 func (e *PairError) Unwrap() error { return e.error }
 
-var keyPairs memo.Cache[*tls.Certificate]
+var keyPairs lab.Memo[*tls.Certificate]
 
 // KeyPair is like tls.X509KeyPair, but parses the same texts only once. The caller must not change the result.
 func KeyPair(cert, key []byte) (*tls.Certificate, error) {

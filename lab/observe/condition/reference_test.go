@@ -6,12 +6,11 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/golden"
-	"quorumlab/lab/internal/reference"
 )
 
 // TestReferenceIsUpToDate: the page of conditions lists the vocabulary.
 func TestReferenceIsUpToDate(t *testing.T) {
-	golden.Check(t, "../../content/reference/conditions.md", reference.Page{
+	golden.Check(t, "../../../content/reference/conditions.md", golden.ReferencePage{
 		Title:   "Conditions",
 		Summary: "The variables and functions that you can use in exercise conditions and with lab until.",
 		Intro: "A condition is a Python-like expression about the cluster. Exercises use conditions to grade steps. " +

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // This file examines the API servers and their way to etcd. kubernetes.go examines the way to them.

@@ -8,11 +8,11 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/damage"
+	"quorumlab/lab"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/sorting"
 	"quorumlab/lab/kube/kubeconfig"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/observe/damage"
 )
 
 // This file finds what is broken in etcd, for the grader's audit. It shares the survey with `lab why`, so the two never
@@ -23,9 +23,9 @@ type Startup interface {
 	// HasStaticPod reports whether a manifest on a machine runs a program.
 	HasStaticPod(machine, program string) bool
 	// NextStart returns how a program would be started after a reboot. It has no arguments if they cannot be known.
-	NextStart(machine, program string) (program.Start, error)
+	NextStart(machine, program string) (shell.ProgramStart, error)
 	// Rehearse returns why that start would fail, or else the kubeconfig that the program would use, if any.
-	Rehearse(machine, program string, next program.Start) (*kubeconfig.Context, error)
+	Rehearse(machine, program string, next shell.ProgramStart) (*kubeconfig.Context, error)
 	// MisdirectedProbe returns the address of a probe that misses a static Pod which is serving, or "".
 	MisdirectedProbe(machine, program string) string
 	// Kubeconfig reads a kubeconfig on a machine.
@@ -139,7 +139,7 @@ func (a *audit) checkMembers() {
 		return one.absent[0].at
 	}
 	inOrder := slices.Clone(a.seats)
-	sorting.Stable(inOrder, func(first, second *seat) int { return cmp.Compare(downSince(first), downSince(second)) })
+	lab.SortStable(inOrder, func(first, second *seat) int { return cmp.Compare(downSince(first), downSince(second)) })
 	for _, one := range inOrder {
 		// A member that may be down must still be able to start.
 		onDisk := slices.DeleteFunc(slices.Clone(one.absent), func(c cause) bool { return !slices.Contains(diskFaults, c.kind) })

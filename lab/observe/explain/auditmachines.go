@@ -10,14 +10,14 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/damage"
+	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/machine"
 	"quorumlab/lab/kube/kubeconfig"
-	"quorumlab/lab/program"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/secure"
+	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/secure"
 )
 
 // daemon is a program besides etcd that a cluster depends on.
@@ -123,7 +123,7 @@ func (a *audit) checkPrograms() {
 }
 
 func (a *audit) checkEtcdRestart(one *seat) {
-	var next program.Start
+	var next shell.ProgramStart
 	var err error
 	if one.node.HasOS() {
 		next, err = a.startup.NextStart(one.name, "etcd")

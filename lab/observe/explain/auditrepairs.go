@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
+	"quorumlab/lab/machine/changes"
 	"quorumlab/lab/recording"
 )
 

@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/damage"
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/observe/damage"
 )
 
 const (

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/pki"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/pki"
+	"quorumlab/lab/network/secure"
 )
 
 // party is one end of a TLS connection.

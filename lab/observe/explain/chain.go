@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // The roles of sentences.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/lab"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab/machine/changes"
 	"quorumlab/lab/recording"
 )
 
@@ -46,9 +46,9 @@ func (x *Explainer) listChanges(c *chain, cmd *command) {
 		quoted := slices.ContainsFunc(c.mentioned, func(told cause) bool { return told.by == one.by })
 		return quoted || c.namesCommands() && !slices.ContainsFunc(one.entries, completes)
 	})
-	sorting.Stable(deeds, func(a, b *deed) int { return b.rank() - a.rank() })
+	lab.SortStable(deeds, func(a, b *deed) int { return b.rank() - a.rank() })
 	deeds = deeds[:min(len(deeds), maxListed)]
-	sorting.Stable(deeds, func(a, b *deed) int { return int(b.at - a.at) })
+	lab.SortStable(deeds, func(a, b *deed) int { return int(b.at - a.at) })
 	for i, one := range deeds {
 		heading := x.heading(cmd, deeds)
 		if one.earlier && !deeds[0].earlier {

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/lab"
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/sorting"
-	"quorumlab/lab/member"
 	"quorumlab/lab/recording"
 )
 
@@ -36,7 +36,7 @@ func clustersOf(nodes []*Node) (groups [][]*Node) {
 		}
 		groups[i] = append(groups[i], n)
 	}
-	sorting.Stable(groups, func(a, b []*Node) int { return len(b) - len(a) })
+	lab.SortStable(groups, func(a, b []*Node) int { return len(b) - len(a) })
 	return groups
 }
 

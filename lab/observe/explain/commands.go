@@ -10,14 +10,13 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/lab/client"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/internal/writes"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // This file follows the requests of the learner's commands. outcomes.go explains them.
@@ -50,10 +49,10 @@ type call struct {
 	request, reply event.Event
 	config         *client.Config // nil for curl
 	began, ended   int64
-	revision       int64           // of the cluster when it began
-	write          *writes.Request // nil unless the learner's request can change something
-	pending        bool            // it has timed out, but may still reach a leader
-	decided        bool            // if it has not been applied, it never will be
+	revision       int64         // of the cluster when it began
+	write          *writeRequest // nil unless the learner's request can change something
+	pending        bool          // it has timed out, but may still reach a leader
+	decided        bool          // if it has not been applied, it never will be
 }
 
 // apiCall is a request to the API server that has ended.
@@ -80,7 +79,7 @@ type Use struct {
 	latest   *call   // the latest request that has ended
 	talked   bool
 	polled   []string // if it transfers, the members that have told it their status
-	objects  writes.Objects
+	objects  writtenObjects
 	api      *apiCall // the latest that failed, or else the latest
 
 	explained *chain // set by End, if it made an explanation
@@ -128,8 +127,8 @@ func (u *Use) observe(e *event.Event, config *client.Config) {
 		}
 		u.underWay[e.ID] = &call{by: u.by, request: *e, config: config, began: u.x.Micros(), revision: u.x.revision.Load()}
 		u.x.noteMembershipRequest(u.underWay[e.ID])
-		if u.by.Line != "" && writes.CanWrite(e.Method) {
-			u.underWay[e.ID].write = writes.Begin(e, u.x.Process(e.Member))
+		if u.by.Line != "" && canWrite(e.Method) {
+			u.underWay[e.ID].write = beginWrite(e, u.x.Process(e.Member))
 		}
 		return
 	}

@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/kube/object"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // This file decides which of the learner's changes a command depends on.

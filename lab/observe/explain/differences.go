@@ -3,7 +3,7 @@ package explain
 import (
 	"strings"
 
-	"quorumlab/lab/internal/changes"
+	"quorumlab/lab/machine/changes"
 	"quorumlab/lab/recording"
 )
 

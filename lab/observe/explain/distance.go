@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/member"
 )
 
 // This file relates the distance between sites to timeouts. Distance is never a cause, but a timeout that is too short

@@ -1,6 +1,6 @@
 package explain
 
-import "quorumlab/lab/member"
+import "quorumlab/lab/etcd/member"
 
 // election explains the latest election.
 func (s *survey) election() *chain {

@@ -1,8 +1,3 @@
-// Package explain traces a symptom to its causes, and reports them as why events.
-//
-// A cause is always read from the present state: the network, processes, disks, certificates and membership. Events tell
-// when to look, and the record of changes tells since when a cause has held and who made it. Looking takes no virtual
-// time, sends no packets and makes no TLS handshake.
 package explain
 
 import (
@@ -10,10 +5,10 @@ import (
 	"time"
 
 	"quorumlab/lab/disk"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/member"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/changes"
 	"quorumlab/lab/network"
 )
 

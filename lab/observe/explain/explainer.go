@@ -9,10 +9,10 @@ import (
 	"sync"
 	"sync/atomic"
 
+	"quorumlab/lab"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/memo"
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/kube/manifest"
+	"quorumlab/lab/machine/shell"
 )
 
 // Intervals in microseconds. They bound the cost of looking, and the rate of automatic explanations.
@@ -54,7 +54,7 @@ type Explainer struct {
 	successes    map[string]int64 // see command.signatures
 	verified     map[trust]error
 	admin        adminConfig
-	manifests    memo.Cache[*manifest.Pod]
+	manifests    lab.Memo[*manifest.Pod]
 
 	looked          int64
 	current, past   []cause // what was wrong at the latest look, and what has ended since shortly before

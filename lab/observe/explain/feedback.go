@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/changes"
+	"quorumlab/lab/machine/changes"
 )
 
 // Goal describes what a check has found unmet.

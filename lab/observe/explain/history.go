@@ -3,9 +3,9 @@ package explain
 import (
 	"slices"
 
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/member"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // history is what events have told about the past.

@@ -8,9 +8,9 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
-	"quorumlab/internal/shellparse"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/machine/shellparse"
 )
 
 // This file explains the learner's services and cron jobs, whose failures no terminal shows.

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // This file follows all commands of a typed line, to know which one an explanation is about and when it last worked.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/member"
 	"quorumlab/lab/recording"
 )
 

@@ -1,8 +1,8 @@
 package explain
 
 import (
-	"quorumlab/lab/internal/tool"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/etcd/tool"
+	"quorumlab/lab/machine/shell"
 )
 
 // NoteMistake takes note of a command that failed before it sent a request. LineEnded explains it if the whole line

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/nettools"
-	"quorumlab/lab/internal/sorting"
+	"quorumlab/lab/machine/nettools"
 	"quorumlab/lab/network"
 	"quorumlab/lab/recording"
 )
@@ -233,7 +233,7 @@ func groupsOf(cut [][2]string) (described []string) {
 			}
 		}
 	}
-	sorting.Stable(groups, func(a, b []string) int { return len(a) - len(b) })
+	lab.SortStable(groups, func(a, b []string) int { return len(a) - len(b) })
 	for _, g := range groups {
 		described = append(described, list(g))
 	}

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/machine"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/changes"
 )
 
 // This file reads the record of changes, to say since when a cause has held and who made it.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"syscall"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/auth"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/auth"
 	"quorumlab/lab/event"
 	"quorumlab/lab/kube/object"
 )

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/internal/nettools"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/nettools"
 )
 
 // This file finds peers whose addresses have changed under them.

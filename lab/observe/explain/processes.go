@@ -11,9 +11,9 @@ import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/secure"
+	"quorumlab/lab/kube/manifest"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/network/secure"
 )
 
 func (n *Node) lostData() bool {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/member"
 )
 
 // whyNoQuorum explains why a running member cannot get a quorum's consent. It adds nothing if the member can.

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/manifest"
+	"quorumlab/lab/kube/manifest"
+	"quorumlab/lab/machine"
 	"quorumlab/lab/recording"
 )
 

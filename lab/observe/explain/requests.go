@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/network/secure"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/secure"
 )
 
 // request describes what a client wanted from etcd.

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/member"
 )
 
 // nearlyFullPercent of its quota is the size at which a database is mentioned.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/member"
 )
 
 // survey is the state of the cluster at one instant. It is valid while mu is held.

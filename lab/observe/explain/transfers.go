@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/member"
 )
 
 // This file explains leadership transfers, and the ways in which `etcdctl move-leader` fails.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 )
 
 // This file explains a command that ended before it sent a request, by pointing to the argument that its error names.

@@ -5,9 +5,9 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/lab/internal/machine"
-	"quorumlab/lab/manifest"
-	"quorumlab/lab/program"
+	"quorumlab/lab/kube/manifest"
+	"quorumlab/lab/machine"
+	"quorumlab/lab/machine/shell"
 )
 
 // orUnmounted refines the cause of a static Pod's exit, if its error names a file that only the machine has.
@@ -30,8 +30,8 @@ func (s *survey) orUnmounted(c cause, m *machine.Machine, name, exit string) cau
 }
 
 // mountsOf returns the hostPath mounts of a manifest's first container. Other paths lead nowhere.
-func mountsOf(text []byte) program.Mounts {
-	mounts := program.Mounts{"/": "/dev/null"}
+func mountsOf(text []byte) shell.Mounts {
+	mounts := shell.Mounts{"/": "/dev/null"}
 	pod, err := manifest.Read(text, "pod.yaml", "node")
 	if err != nil || len(pod.Spec.Containers) == 0 {
 		return mounts

@@ -1,6 +1,4 @@
-// Package writes adds to the record of changes what a learner's client has changed in etcd or Kubernetes. It compares
-// the state before and after a request, so a request that is refused or changes nothing leaves no entry.
-package writes
+package explain
 
 import (
 	"cmp"
@@ -10,13 +8,16 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/etcd/mvcc"
 	"quorumlab/lab/event"
-	"quorumlab/lab/internal/changes"
-	"quorumlab/lab/member"
-	"quorumlab/lab/mvcc"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/shell"
 )
+
+// The code in writes*.go adds to the record of changes what a learner's client has changed in etcd or Kubernetes. It compares
+// the state before and after a request, so a request that is refused or changes nothing leaves no entry.
 
 // maxValueBytes is the size of the largest value that the journal has.
 const maxValueBytes = 1 << 10
@@ -49,23 +50,23 @@ var methods = map[string]method{
 	"Compact": {always: true}, "Defragment": {always: true}, "MoveLeader": {always: true},
 }
 
-// CanWrite reports whether a method of etcd's API can change anything.
-func CanWrite(name string) bool {
+// canWrite reports whether a method of etcd's API can change anything.
+func canWrite(name string) bool {
 	_, found := methods[name]
 	return found
 }
 
-// Request is a request that is under way.
-type Request struct {
+// writeRequest is a request that is under way.
+type writeRequest struct {
 	asked    event.Event
 	member   *member.Member
 	revision int64
 	before   settings
 }
 
-// Begin notes the state of the member that gets a request, for which CanWrite holds. The member is nil if it is down.
-func Begin(asked *event.Event, m *member.Member) *Request {
-	r := &Request{asked: *asked, member: m}
+// beginWrite notes the state of the member that gets a request, for which CanWrite holds. The member is nil if it is down.
+func beginWrite(asked *event.Event, m *member.Member) *writeRequest {
+	r := &writeRequest{asked: *asked, member: m}
 	if m == nil {
 		return r
 	}
@@ -77,7 +78,7 @@ func Begin(asked *event.Event, m *member.Member) *Request {
 }
 
 // End records what the request has changed. A write with an unknown outcome has an effect, but no entry.
-func (r *Request) End(record *changes.Record, by shell.Author, reply *event.Event) {
+func (r *writeRequest) End(record *changes.Record, by shell.Author, reply *event.Event) {
 	how := methods[r.asked.Method]
 	if reply.Unknown && r.asked.Method != "Alarm" || reply.OK && how.always {
 		record.Affected(by)
@@ -117,7 +118,7 @@ func (r *Request) End(record *changes.Record, by shell.Author, reply *event.Even
 }
 
 // covers reports whether the request can have made a change. One that changes nothing returns another client's revision.
-func (r *Request) covers(e *api.Event) bool {
+func (r *writeRequest) covers(e *api.Event) bool {
 	holds := func(key, end string) bool { return mvcc.Interval{Key: []byte(key), End: []byte(end)}.Holds(e.Kv.Key) }
 	switch r.asked.Method {
 	case "DeleteRange":

@@ -1,4 +1,4 @@
-package writes
+package explain
 
 import (
 	"fmt"
@@ -7,23 +7,23 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/internal/changes"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/changes"
+	"quorumlab/lab/machine/shell"
 )
 
 // maxAnswers bounds the answers to reads that one process keeps.
 const maxAnswers = 16
 
-// Objects follows the requests of one kubectl process. An object's old value is the one that the process has read, as
+// writtenObjects follows the requests of one kubectl process. An object's old value is the one that the process has read, as
 // kubectl does before most updates. The zero value is ready to use.
-type Objects struct {
+type writtenObjects struct {
 	read map[string]*rest.Answer // by path; they are parsed only if a write follows
 }
 
 // Answered records what a request has changed. The answer is nil if none arrived.
-func (o *Objects) Answered(record *changes.Record, by shell.Author, r *rest.Request, answer *rest.Answer) {
+func (o *writtenObjects) Answered(record *changes.Record, by shell.Author, r *rest.Request, answer *rest.Answer) {
 	switch {
 	case answer == nil || r.Query.Has("dryRun"):
 		return
@@ -73,7 +73,7 @@ func mayHaveCommitted(answer *rest.Answer) bool {
 	})
 }
 
-func (o *Objects) remember(path string, answer *rest.Answer) {
+func (o *writtenObjects) remember(path string, answer *rest.Answer) {
 	if o.read == nil {
 		o.read = map[string]*rest.Answer{}
 	}
@@ -83,7 +83,7 @@ func (o *Objects) remember(path string, answer *rest.Answer) {
 }
 
 // lookUp returns an object as the process has read it, alone or in a list, or nil.
-func (o *Objects) lookUp(target string) object.Object {
+func (o *writtenObjects) lookUp(target string) object.Object {
 	if answer := o.read[target]; answer != nil {
 		found, _ := answer.Object() // nil after an error
 		return found

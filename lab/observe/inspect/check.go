@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 const (

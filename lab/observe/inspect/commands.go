@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/etcdutl"
+	"quorumlab/lab/etcd/etcdutl"
 	"quorumlab/lab/event"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // readOnlyTools lists the machine tools that checks may use, with their allowed subcommands. Nil allows any arguments.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/api"
+	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 )
 

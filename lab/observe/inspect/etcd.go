@@ -7,12 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/client"
-	"quorumlab/lab/etcdctl"
-	"quorumlab/lab/internal/direct"
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/client"
+	"quorumlab/lab/etcd/etcdctl"
+	"quorumlab/lab/etcd/tool"
+	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/shell"
 )
 
 // environment points etcdctl at the running members, the leader first.
@@ -33,7 +32,7 @@ func (r *run) etcdctl(p *shell.Process) int {
 	t := tool.Of(p)
 	t.Chosen = r.cluster.EtcdVersion()
 	t.Preset = r.environment()
-	t.Ctx = direct.With(p.Ctx, func(to direct.Target, method string, request []byte) ([]byte, error) {
+	t.Ctx = client.WithDirect(p.Ctx, func(to client.DirectTarget, method string, request []byte) ([]byte, error) {
 		response, err := call(to, method, request)
 		// Handshakes are too slow to repeat in a probe, and they depend only on files, processes and the clock.
 		before, beforeErr := response, err
@@ -59,8 +58,8 @@ func (r *run) etcdctl(p *shell.Process) int {
 }
 
 // etcdFrom returns the Call with which programs on a host reach etcd members.
-func etcdFrom(cluster Cluster, host string) direct.Call {
-	return func(to direct.Target, method string, request []byte) ([]byte, error) {
+func etcdFrom(cluster Cluster, host string) client.DirectCall {
+	return func(to client.DirectTarget, method string, request []byte) ([]byte, error) {
 		members := cluster.Members()
 		for _, m := range members {
 			if to.Port != recording.ClientPort || !addresses(cluster, to.Host, host, m.Name, m.IP) {

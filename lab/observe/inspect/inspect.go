@@ -10,12 +10,12 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/files"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/member"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // Cluster is what an Inspector needs from the simulation.

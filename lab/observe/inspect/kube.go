@@ -13,13 +13,13 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/files"
-	"quorumlab/lab/internal/direct"
+	"quorumlab/lab/disk/files"
+	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/kubectl"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/rest"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
 )
 
 // anyServer is the host name in the grader's kubeconfig. It stands for the first API server that works.
@@ -132,7 +132,7 @@ func (c *apiClient) send(request *rest.Request) (answer *rest.Answer, err error)
 		if err != nil {
 			return nil, err
 		}
-		if answer = server.Answer(direct.With(ctx, etcdFrom(c.cluster, m.Name)), request); answer.Code < 500 {
+		if answer = server.Answer(client.WithDirect(ctx, etcdFrom(c.cluster, m.Name)), request); answer.Code < 500 {
 			break
 		}
 	}

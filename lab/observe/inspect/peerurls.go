@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/lab/member"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/etcd/member"
+	"quorumlab/lab/machine/shell"
 )
 
 // expectPeerURLs is `expect_peer_urls`. It fails the check if a running member does not listen on the scheme and port of

@@ -15,8 +15,8 @@ import (
 	"strings"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/secure"
-	"quorumlab/lab/shell"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/network/secure"
 )
 
 // finish ends the check with an error, even inside a command substitution or `if`.

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/lab/internal/cron"
-	"quorumlab/lab/shell"
-	"quorumlab/lab/systemd"
+	"quorumlab/lab/machine/cron"
+	"quorumlab/lab/machine/shell"
+	"quorumlab/lab/machine/systemd"
 )
 
 // The instants from which `longest_wait` looks for the next run. They cover a year, and vary the day, hour and minute.

@@ -8,7 +8,7 @@ import (
 
 	"go.yaml.in/yaml/v2"
 
-	"quorumlab/lab/secure"
+	"quorumlab/lab/network/secure"
 )
 
 // SecurityViolations describes each authentication or TLS check that was on in the baseline and is off now.

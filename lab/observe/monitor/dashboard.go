@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/internal/tool"
+	"quorumlab/lab/etcd/tool"
 )
 
 const retainedReadings = int(5*time.Minute/Interval) + 1

@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
+	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
-	"quorumlab/lab/member"
 )
 
 // Interval is the time between scrapes. Rules are evaluated after each one.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/member"
 )
 
 // The windows are not multiples of Interval, because Prometheus 2 and 3 disagree about a sample on the boundary.

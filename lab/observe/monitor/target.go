@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/lab/member"
+	"quorumlab/lab/etcd/member"
 )
 
 // target holds the recent samples of one member. Its queries return NaN if there is no data.

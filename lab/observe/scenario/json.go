@@ -9,7 +9,7 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 )
 
 // Field is one name of a JSON object with its value.
@@ -116,7 +116,7 @@ func (o Object) MarshalJSONTo(enc *jsontext.Encoder) error {
 // Encode writes a value as the recordings are written: on one line, with a
 // blank after each comma and colon, nothing escaped that need not be.
 func Encode(value any) string {
-	text, err := plainjson.Marshal(value, jsontext.SpaceAfterColon(true), jsontext.SpaceAfterComma(true),
+	text, err := readable.MarshalJSON(value, jsontext.SpaceAfterColon(true), jsontext.SpaceAfterComma(true),
 		jsonv2.FormatNilSliceAsNull(false))
 	if err != nil {
 		panic(fmt.Sprintf("scenario: a value that JSON cannot hold: %v", err))

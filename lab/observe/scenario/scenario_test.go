@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-const testdata = "../testdata/etcd/"
+const testdata = "../../testdata/etcd/"
 
 func recordings(t *testing.T) []string {
 	t.Helper()
@@ -77,7 +77,7 @@ func TestTheRulesAreThoseOfTheRecordings(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(theirs, normalizeJSON) {
-		t.Error("lab/scenario/normalize.json is not a copy of lab/testdata/etcd/normalize.json")
+		t.Error("lab/observe/scenario/normalize.json is not a copy of lab/testdata/etcd/normalize.json")
 	}
 }
 

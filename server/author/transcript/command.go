@@ -7,8 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
+	"quorumlab/lab/observe/scenario"
 )
 
 // command runs one command to its end, through bash -c in the shell's home.
@@ -18,10 +17,10 @@ func (p *player) command(s *scenario.Step) (*outcome, error) {
 		return nil, err
 	}
 	cmd := p.captured.Fill(s.Cmd)
-	if err := p.Send(replay.Foreground, replay.ShellLine(cmd, s.Env)+" <"+input); err != nil {
+	if err := p.Send(replayForeground, replayShellLine(cmd, s.Env)+" <"+input); err != nil {
 		return nil, err
 	}
-	t := p.Terminals[replay.Foreground]
+	t := p.Terminals[replayForeground]
 	patience := commandPatience + 3*milliseconds(s.Record)
 	if s.InterruptAfter > 0 {
 		patience = time.Duration(s.InterruptAfter * float64(time.Second))
@@ -33,12 +32,12 @@ func (p *player) command(s *scenario.Step) (*outcome, error) {
 		if s.InterruptAfter == 0 {
 			p.problem(s, "the command did not finish within %s and was interrupted", patience)
 		}
-		if err := p.Interrupt(replay.Foreground); err != nil {
+		if err := p.Interrupt(replayForeground); err != nil {
 			return nil, err
 		}
 	}
 	if t.Job == nil || !t.Idle {
-		return nil, fmt.Errorf("%w from line %d", replay.ErrStuck, s.Line)
+		return nil, fmt.Errorf("%w from line %d", errStuck, s.Line)
 	}
 	return p.captures(s, t.Job.Outcome(), cmd), nil
 }
@@ -53,14 +52,14 @@ func milliseconds(record scenario.Object) time.Duration {
 func quoteAll(words []string) string {
 	quoted := make([]string, len(words))
 	for i, word := range words {
-		quoted[i] = replay.Quote(word)
+		quoted[i] = replayQuote(word)
 	}
 	return strings.Join(quoted, " ")
 }
 
 // captures completes an outcome by what later steps need of it.
-func (p *player) captures(s *scenario.Step, came replay.Outcome, cmd string) *outcome {
-	o := &outcome{Outcome: came, expanded: cmd}
+func (p *player) captures(s *scenario.Step, came replayOutcome, cmd string) *outcome {
+	o := &outcome{replayOutcome: came, expanded: cmd}
 	for _, f := range s.Capture {
 		rule, _ := f.Value.(scenario.Object)
 		value, err := find(rule.Text("regex"), o.Stdout)
@@ -106,7 +105,7 @@ func (p *player) background(s *scenario.Step) error {
 	}
 	b := &background{session, p.captured.Fill(s.Cmd)}
 	p.jobs[s.ID] = b
-	if err := p.Send(session, replay.ShellLine(b.expanded, s.Env)); err != nil {
+	if err := p.Send(session, replayShellLine(b.expanded, s.Env)); err != nil {
 		return err
 	}
 	if s.Stdin != nil && *s.Stdin != "" {
@@ -120,7 +119,7 @@ func (p *player) background(s *scenario.Step) error {
 
 // freeSession gives a session that shows its prompt, an old one or a new one.
 func (p *player) freeSession() (int, error) {
-	session := replay.FirstBackground
+	session := replayFirstBackground
 	for ; p.Terminals[session] != nil; session++ {
 		if p.Terminals[session].Idle && !p.taken(session) {
 			return session, nil

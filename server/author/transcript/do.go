@@ -8,8 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
+	"quorumlab/lab/observe/scenario"
 )
 
 // do does what the recorder itself did between commands.
@@ -23,23 +22,23 @@ func (p *player) do(s *scenario.Step) (*outcome, error) {
 	case "ensure_leader":
 		return &outcome{}, p.ensureLeader(s)
 	case "copy-file":
-		return &outcome{}, p.tryType(s, fmt.Sprintf("cp %s %s", replay.Quote(s.From), replay.Quote(s.To)))
+		return &outcome{}, p.tryType(s, fmt.Sprintf("cp %s %s", replayQuote(s.From), replayQuote(s.To)))
 	case "edit-file":
 		return &outcome{}, p.editFile(s)
 	case "write-file":
 		return &outcome{}, p.WriteFile(s.File, []byte(s.Text))
 	case "mkdir":
 		if s.Containing == "" {
-			return &outcome{}, p.tryType(s, "mkdir -p "+replay.Quote(s.Path))
+			return &outcome{}, p.tryType(s, "mkdir -p "+replayQuote(s.Path))
 		}
-		return &outcome{}, p.tryType(s, fmt.Sprintf("mkdir -p %s; touch %s", replay.Quote(s.Path), replay.Quote(path.Join(s.Path, s.Containing))))
+		return &outcome{}, p.tryType(s, fmt.Sprintf("mkdir -p %s; touch %s", replayQuote(s.Path), replayQuote(path.Join(s.Path, s.Containing))))
 	}
 	return nil, fmt.Errorf("do %q", s.Do) // the parser knows them
 }
 
 // tryType types a line of the harness's own; its failure is the step's problem.
 func (p *player) tryType(s *scenario.Step, line string) error {
-	j, err := p.Type(replay.Control, line)
+	j, err := p.Type(replayControl, line)
 	if err != nil {
 		return err
 	}
@@ -136,7 +135,7 @@ func (p *player) ensureLeader(s *scenario.Step) error {
 		p.problem(s, "there is no member %s", s.Member)
 		return nil
 	}
-	move := fmt.Sprintf("ETCDCTL_ENDPOINTS=%s etcdctl move-leader %s", replay.Quote(p.clientURL(leader)), to.id)
+	move := fmt.Sprintf("ETCDCTL_ENDPOINTS=%s etcdctl move-leader %s", replayQuote(p.clientURL(leader)), to.id)
 	if err := p.tryType(s, move); err != nil {
 		return err
 	}

@@ -5,15 +5,14 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/lab/observe/scenario"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
 )
 
 // lab runs a line of the lab's own command; one that fails is a problem of the
 // step, and the replay goes on.
 func (p *player) lab(s *scenario.Step, words string) error {
-	j, err := p.Type(replay.Control, "lab "+words)
+	j, err := p.Type(replayControl, "lab "+words)
 	if err != nil {
 		return err
 	}
@@ -65,11 +64,11 @@ func (p *player) start(s *scenario.Step) error {
 		{"data-dir", s.DataDir}, {"initial-cluster-state", s.InitialClusterState}, {"initial-cluster", s.InitialCluster},
 	} {
 		if flag.value != "" {
-			words = append(words, replay.Quote("--"+flag.name+"="+flag.value))
+			words = append(words, replayQuote("--"+flag.name+"="+flag.value))
 		}
 	}
 	for _, flag := range s.ServerFlags {
-		words = append(words, replay.Quote(flag))
+		words = append(words, replayQuote(flag))
 	}
 	p.started[s.Member] = true
 	return p.lab(s, strings.Join(words, " "))

@@ -5,8 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
+	"quorumlab/lab/observe/scenario"
 )
 
 // inputFile holds what is piped into a command; it is outside the home, where
@@ -31,7 +30,7 @@ func (p *player) repeat(text string, count int) error {
 	if total == 0 {
 		return p.WriteFile(inputFile, nil)
 	}
-	start := strings.Repeat(text, min(count, max(1, replay.ChunkBytes/len(text))))
+	start := strings.Repeat(text, min(count, max(1, replayChunkBytes/len(text))))
 	if err := p.WriteFile(inputFile, []byte(start)); err != nil {
 		return err
 	}
@@ -47,7 +46,7 @@ func (p *player) repeat(text string, count int) error {
 
 // readFile gives a file's bytes.
 func (p *player) readFile(name string) ([]byte, error) {
-	j, err := p.Type(replay.Control, "base64 -w 0 "+replay.Quote(name))
+	j, err := p.Type(replayControl, "base64 -w 0 "+replayQuote(name))
 	if err != nil {
 		return nil, err
 	}

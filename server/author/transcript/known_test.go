@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
 // knownMismatch is an entry of known.txt; see lab/testdata/kubernetes/README.md.

@@ -10,25 +10,24 @@ import (
 	"path/filepath"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/scenario"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // deskEvents are the event types that a replay.Desk reads.
-var deskEvents = judge.Types(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error, event.Commit)
+var deskEvents = engine.EventTypes(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error, event.Commit)
 
 // replayKubernetes replays a recording of a control plane.
-func replayKubernetes(ctx context.Context, in engine, s *scenario.Scenario, seed uint64) (*Result, error) {
+func replayKubernetes(ctx context.Context, in wasmWorld, s *scenario.Scenario, seed uint64) (*Result, error) {
 	objects, err := objectsFor(s.File)
 	if err != nil {
 		return nil, err
 	}
-	desk := replay.NewDesk()
-	rec := &recording.Recording{Format: recording.Format, Lab: in.lab, World: replay.KubernetesWorld(s), Seed: seed, Inputs: []recording.Input{}}
+	desk := replayNewDesk()
+	rec := &recording.Recording{Format: recording.Format, Lab: in.lab, World: replayKubernetesWorld(s), Seed: seed, Inputs: []recording.Input{}}
 	run, err := in.start(rec.World, seed, func(line []byte) {
-		if !judge.Is(line, deskEvents) {
+		if !engine.IsEvent(line, deskEvents) {
 			return
 		}
 		if e, err := event.Decode(line); err == nil {
@@ -39,8 +38,8 @@ func replayKubernetes(ctx context.Context, in engine, s *scenario.Scenario, seed
 		return nil, fmt.Errorf("%s: %w", s.File, err)
 	}
 	defer run.Close()
-	desk.World = given{run, rec}
-	out, notes, err := replay.Kubernetes(desk, s, objects)
+	desk.replayWorld = given{run, rec}
+	out, notes, err := playKubernetes(desk, s, objects)
 	if err != nil {
 		return nil, err
 	}

@@ -1,13 +1,10 @@
 package transcript
 
-import (
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
-)
+import "quorumlab/lab/observe/scenario"
 
 // outcome is what came of a step.
 type outcome struct {
-	replay.Outcome
+	replayOutcome
 	expanded string // the command with captured values in it
 	capture  scenario.Object
 	observed string // the leader that was waited for

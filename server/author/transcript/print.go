@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
 // shownLines bounds how much of one difference is printed.

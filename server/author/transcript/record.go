@@ -3,7 +3,7 @@ package transcript
 import (
 	"slices"
 
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
 // record adds the lab's own record of a step: the fields of the input's in the

@@ -9,13 +9,13 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/simtest/native"
+	"quorumlab/lab/observe/scenario"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/scenario"
 )
 
 const (
-	etcdDir       = "../../lab/testdata/etcd/"
-	kubernetesDir = "../../lab/testdata/kubernetes/"
+	etcdDir       = "../../../lab/testdata/etcd/"
+	kubernetesDir = "../../../lab/testdata/kubernetes/"
 )
 
 // firstSeed elects m1 in lab.wasm, like most recordings. With another seed, a replay only takes longer.
@@ -143,7 +143,7 @@ func checkRecording(t *testing.T, dir, name string) {
 func replayAndCompare(
 	t *testing.T, start native.Starter, s *scenario.Scenario, seed uint64,
 ) (*Result, []scenario.Difference, error) {
-	in := engine{start: func(config recording.World, seed uint64, onEvent func([]byte)) (simulation, error) {
+	in := wasmWorld{start: func(config recording.World, seed uint64, onEvent func([]byte)) (simulation, error) {
 		return start(config, seed, onEvent)
 	}}
 	result, err := replayWith(t.Context(), in, s, Options{Seed: seed, AnyLeader: !showsLeader(s)})

@@ -1,10 +1,10 @@
-package replay
+package transcript
 
 import (
 	"strings"
 	"time"
 
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
 // patience is how long a command may take beyond three times what it took there.
@@ -12,8 +12,8 @@ const patience = 60 * time.Second
 
 // command runs one command to its end, and then lets the time pass that it took there: what
 // follows finds the cluster as late as it did.
-func (p *Player) command(s *scenario.Step) (Outcome, error) {
-	outcomes := make([]Outcome, 1)
+func (p *replayPlayer) command(s *scenario.Step) (replayOutcome, error) {
+	outcomes := make([]replayOutcome, 1)
 	err := p.atOnce([]scenario.Step{*s}, outcomes)
 	return outcomes[0], err
 }
@@ -21,19 +21,19 @@ func (p *Player) command(s *scenario.Step) (Outcome, error) {
 // running is a command that was typed.
 type running struct {
 	step    *scenario.Step
-	outcome *Outcome
+	outcome *replayOutcome
 	session int
 	began   time.Duration
 }
 
-func (p *Player) now() time.Duration { return p.passed }
+func (p *replayPlayer) now() time.Duration { return p.passed }
 
 // took is how long a step took where it was recorded.
 func took(s *scenario.Step) time.Duration { return time.Duration(s.Ms) * time.Millisecond }
 
 // atOnce types commands at the same time, each at a terminal of its own. There are fewer
 // terminals than the largest scenario has commands: the last ones wait for the first to end.
-func (p *Player) atOnce(steps []scenario.Step, outcomes []Outcome) error {
+func (p *replayPlayer) atOnce(steps []scenario.Step, outcomes []replayOutcome) error {
 	began, longest := p.now(), time.Duration(0)
 	var all []*running
 	next := 0
@@ -47,7 +47,7 @@ func (p *Player) atOnce(steps []scenario.Step, outcomes []Outcome) error {
 				break
 			}
 			s := &steps[next]
-			if err := p.Send(session, ShellLine(p.captured.Fill(s.Cmd), s.Env)+" </dev/null"); err != nil {
+			if err := p.Send(session, replayShellLine(p.captured.Fill(s.Cmd), s.Env)+" </dev/null"); err != nil {
 				return err
 			}
 			all = append(all, &running{s, &outcomes[next], session, p.now()})
@@ -75,7 +75,7 @@ func (p *Player) atOnce(steps []scenario.Step, outcomes []Outcome) error {
 
 // over tells whether a command has ended; one that was to be interrupted is, and one that takes
 // far too long.
-func (p *Player) over(r *running) (bool, error) {
+func (p *replayPlayer) over(r *running) (bool, error) {
 	t := p.Terminals[r.session]
 	if t.Idle && t.Job != nil {
 		*r.outcome = t.Job.Outcome()
@@ -103,15 +103,15 @@ const maxSessions = 16
 
 // freeSession gives a session that shows its prompt, an old one or a new one; 0 if all are
 // taken.
-func (p *Player) freeSession(busy []*running) (int, error) {
-	taken := map[int]bool{Control: true}
+func (p *replayPlayer) freeSession(busy []*running) (int, error) {
+	taken := map[int]bool{replayControl: true}
 	for _, r := range busy {
 		taken[r.session] = true
 	}
 	for _, b := range p.jobs {
 		taken[b.session] = true
 	}
-	for session := Foreground; session <= maxSessions; session++ {
+	for session := replayForeground; session <= maxSessions; session++ {
 		if taken[session] {
 			continue
 		}
@@ -125,7 +125,7 @@ func (p *Player) freeSession(busy []*running) (int, error) {
 }
 
 // background starts a command in a session of its own. Its input stays open.
-func (p *Player) background(s *scenario.Step) error {
+func (p *replayPlayer) background(s *scenario.Step) error {
 	session, err := p.freeSession(nil)
 	if err != nil {
 		return err
@@ -134,19 +134,19 @@ func (p *Player) background(s *scenario.Step) error {
 		p.problem(s, "too many background commands")
 		return nil
 	}
-	p.jobs[s.ID] = &background{session, p.now()}
-	if err := p.Send(session, ShellLine(p.captured.Fill(s.Cmd), s.Env)); err != nil {
+	p.jobs[s.ID] = &replayBackground{session, p.now()}
+	if err := p.Send(session, replayShellLine(p.captured.Fill(s.Cmd), s.Env)); err != nil {
 		return err
 	}
 	return p.Wait(2 * time.Second)
 }
 
 // end ends a command in the background, or waits until it has ended by itself.
-func (p *Player) end(s *scenario.Step) (Outcome, error) {
+func (p *replayPlayer) end(s *scenario.Step) (replayOutcome, error) {
 	b := p.jobs[s.ID]
 	if b == nil {
 		p.problem(s, "there is no command %q in the background", s.ID)
-		return Outcome{}, nil
+		return replayOutcome{}, nil
 	}
 	delete(p.jobs, s.ID)
 	t := p.Terminals[b.session]
@@ -155,22 +155,22 @@ func (p *Player) end(s *scenario.Step) (Outcome, error) {
 		limit = 0
 	}
 	if err := p.Wait(limit, t.Ended); err != nil {
-		return Outcome{}, err
+		return replayOutcome{}, err
 	}
 	if !t.Ended() {
 		if s.Signal == "" {
 			p.problem(s, "the command did not exit within %s", limit)
 		}
 		if err := p.Interrupt(b.session); err != nil {
-			return Outcome{}, err
+			return replayOutcome{}, err
 		}
 	}
 	return t.Job.Outcome(), nil
 }
 
 // try types a line of the harness's own; its failure is the step's problem.
-func (p *Player) try(s *scenario.Step, line string) error {
-	j, err := p.Type(Control, line)
+func (p *replayPlayer) try(s *scenario.Step, line string) error {
+	j, err := p.Type(replayControl, line)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package replay
+package transcript
 
 import (
 	"fmt"
@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"quorumlab/lab/kube/object"
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
 // The recorder ran the programs of the control plane itself, from their manifests. Here the
@@ -23,20 +23,20 @@ const (
 const flags = "--endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key"
 
 const (
-	bootPatience  = time.Minute
-	readyPatience = 2 * time.Minute // for a kube-apiserver that was started
+	replayBootPatience = time.Minute
+	readyPatience      = 2 * time.Minute // for a kube-apiserver that was started
 )
 
 // prepare brings the world to where the first step runs: the cluster of the recordings, and
 // programs that end and start as the recorder had them do.
-func (p *Player) prepare() error {
-	if err := p.Wait(bootPatience, func() bool { return p.Ready && p.Terminals[Foreground].Idle }); err != nil {
+func (p *replayPlayer) prepare() error {
+	if err := p.Wait(replayBootPatience, func() bool { return p.Ready && p.Terminals[replayForeground].Idle }); err != nil {
 		return err
 	}
 	if !p.Ready {
-		return fmt.Errorf("the simulation was not ready after %s", bootPatience)
+		return fmt.Errorf("the simulation was not ready after %s", replayBootPatience)
 	}
-	if err := p.Open(Control); err != nil {
+	if err := p.Open(replayControl); err != nil {
 		return err
 	}
 	if err := p.alignClock(time.Second, 0); err != nil {
@@ -94,7 +94,7 @@ func (p *Player) prepare() error {
 const settled = 9 * time.Second
 
 // seed puts the cluster of the recordings in the place of the world's own.
-func (p *Player) seed() error {
+func (p *replayPlayer) seed() error {
 	if len(p.Objects) == 0 {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (p *Player) seed() error {
 			o.Set(ca, "data", "ca.crt")
 		}
 		o.Remove("metadata", "resourceVersion")
-		puts = append(puts, fmt.Sprintf("put %s %q\n", Key(one), o.Encode()))
+		puts = append(puts, fmt.Sprintf("put %s %q\n", replayKey(one), o.Encode()))
 		for _, e := range events {
 			puts = append(puts, fmt.Sprintf("put --lease=LEASE /registry/events/%s/%s %q\n", e.Namespace(), e.Name(), e.Encode()))
 		}
@@ -156,8 +156,8 @@ var folders = map[string]string{
 	"APIService": "apiregistration.k8s.io/apiservices",
 }
 
-// Key is where etcd has an object.
-func Key(o scenario.Object) string {
+// replayKey is where etcd has an object.
+func replayKey(o scenario.Object) string {
 	kind := o.Text("kind")
 	folder := folders[kind]
 	if folder == "" {
@@ -173,7 +173,7 @@ func Key(o scenario.Object) string {
 
 // static tells whether a component is a static pod of the control plane, and what its
 // manifest is called.
-func (p *Player) static(name string) (manifest string, is bool) {
+func (p *replayPlayer) static(name string) (manifest string, is bool) {
 	c := p.scenario.Header.Cluster
 	if slices.Contains(c.EtcdMembers, name) {
 		return "etcd", slices.Contains(c.Nodes, name)
@@ -182,7 +182,7 @@ func (p *Player) static(name string) (manifest string, is bool) {
 }
 
 // fault changes what runs, or how.
-func (p *Player) fault(s *scenario.Step) error {
+func (p *replayPlayer) fault(s *scenario.Step) error {
 	name := s.Name
 	if name == "" {
 		name = s.Member
@@ -227,7 +227,7 @@ func (p *Player) fault(s *scenario.Step) error {
 // leader is gone (RATIONALE: hashicorp/raft and etcd's raft).
 const noticedLater = time.Second
 
-func (p *Player) signal(s *scenario.Step, name, manifest, signal string) error {
+func (p *replayPlayer) signal(s *scenario.Step, name, manifest, signal string) error {
 	line := fmt.Sprintf("pkill -%s -x %s", signal, manifest)
 	if _, static := p.static(name); !static {
 		line = "ssh " + strings.TrimPrefix(name, "kubelet-") + " " + line
@@ -237,7 +237,7 @@ func (p *Player) signal(s *scenario.Step, name, manifest, signal string) error {
 
 // start starts a component. Like the recorder it waits for a kube-apiserver until it is ready, or
 // as long as one ran that ended by itself there.
-func (p *Player) start(s *scenario.Step, name string) error {
+func (p *replayPlayer) start(s *scenario.Step, name string) error {
 	manifest, static := p.static(name)
 	node, isKubelet := strings.CutPrefix(name, "kubelet-")
 	switch {
@@ -274,12 +274,12 @@ func (p *Player) start(s *scenario.Step, name string) error {
 }
 
 // ready waits until kube-apiserver says that it is.
-func (p *Player) ready(s *scenario.Step) error {
+func (p *replayPlayer) ready(s *scenario.Step) error {
 	return p.try(s, fmt.Sprintf("(for i in $(seq %d); do [ \"$(curl -sk -m 2 https://127.0.0.1:6443/readyz)\" = ok ] && exit 0; sleep 0.5; done; exit 1)", int(readyPatience/time.Second)))
 }
 
 // do does what the recorder itself did between commands.
-func (p *Player) do(s *scenario.Step) error {
+func (p *replayPlayer) do(s *scenario.Step) error {
 	switch s.Do {
 	case "sleep":
 		return p.Wait(time.Duration(s.Seconds * float64(time.Second)))

@@ -1,7 +1,4 @@
-// Package replay types recorded scenarios at a world and hears what comes of it. The world
-// may be lab.wasm or one of the same process: it is known by its inputs, its ticks and its
-// events alone.
-package replay
+package transcript
 
 import (
 	"encoding/base64"
@@ -16,23 +13,27 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// World is what a replay drives. Its events go to Desk.See.
-type World interface {
+// The code in replay*.go types recorded scenarios at a world and hears what comes of it. The world
+// may be lab.wasm or one of the same process: it is known by its inputs, its ticks and its
+// events alone.
+
+// replayWorld is what a replay drives. Its events go to Desk.See.
+type replayWorld interface {
 	Input(text []byte) error
 	Tick() error
 }
 
 // The sessions that are always there; those of commands in the background follow.
 const (
-	Foreground      = 1 // where commands are typed
-	Control         = 2 // where the harness's own lines are
-	FirstBackground = 3
+	replayForeground      = 1 // where commands are typed
+	replayControl         = 2 // where the harness's own lines are
+	replayFirstBackground = 3
 )
 
-// Desk is a world with the terminals that stand before it.
-type Desk struct {
-	World
-	Terminals map[int]*Terminal
+// replayDesk is a world with the terminals that stand before it.
+type replayDesk struct {
+	replayWorld
+	Terminals map[int]*replayTerminal
 	Ready     bool
 	Refused   string // the last input that was, and why
 
@@ -40,11 +41,13 @@ type Desk struct {
 	lastCommit time.Duration // the value of passed when a member last committed an entry
 }
 
-// NewDesk is a desk whose world has yet to come.
-func NewDesk() *Desk { return &Desk{Terminals: map[int]*Terminal{Foreground: {}}} }
+// replayNewDesk is a desk whose world has yet to come.
+func replayNewDesk() *replayDesk {
+	return &replayDesk{Terminals: map[int]*replayTerminal{replayForeground: {}}}
+}
 
 // See takes an event.
-func (d *Desk) See(e *event.Event) {
+func (d *replayDesk) See(e *event.Event) {
 	switch e.Type {
 	case event.Ready:
 		d.Ready = true
@@ -60,13 +63,13 @@ func (d *Desk) See(e *event.Event) {
 }
 
 // Tick lets one tick of virtual time pass.
-func (d *Desk) Tick() error {
-	d.passed += TickTakes
-	return d.World.Tick()
+func (d *replayDesk) Tick() error {
+	d.passed += replayTickTakes
+	return d.replayWorld.Tick()
 }
 
 // Give gives the world one input; one that it refuses is an error.
-func (d *Desk) Give(value any) error {
+func (d *replayDesk) Give(value any) error {
 	text, err := json.Marshal(value)
 	if err != nil {
 		return err
@@ -74,12 +77,12 @@ func (d *Desk) Give(value any) error {
 	return d.Input(text)
 }
 
-// TickTakes is the step in which virtual time moves.
-const TickTakes = recording.TickMicros * time.Microsecond
+// replayTickTakes is the step in which virtual time moves.
+const replayTickTakes = recording.TickMicros * time.Microsecond
 
 // Wait lets virtual time pass until one of the conditions holds, or for so long.
-func (d *Desk) Wait(atMost time.Duration, until ...func() bool) error {
-	for range int(atMost / TickTakes) {
+func (d *replayDesk) Wait(atMost time.Duration, until ...func() bool) error {
+	for range int(atMost / replayTickTakes) {
 		for _, done := range until {
 			if done() {
 				return nil
@@ -93,8 +96,8 @@ func (d *Desk) Wait(atMost time.Duration, until ...func() bool) error {
 }
 
 // Open opens a session where the world's sessions begin.
-func (d *Desk) Open(session int) error {
-	t := &Terminal{}
+func (d *replayDesk) Open(session int) error {
+	t := &replayTerminal{}
 	d.Terminals[session] = t
 	if err := d.Give(map[string]any{"type": "open", "session": session}); err != nil {
 		return err
@@ -109,17 +112,17 @@ func (d *Desk) Open(session int) error {
 }
 
 // Send types a line and does not wait for its end.
-func (d *Desk) Send(session int, line string) error {
+func (d *replayDesk) Send(session int, line string) error {
 	t := d.Terminals[session]
 	t.Idle, t.Job = false, nil
 	return d.Give(map[string]any{"type": "line", "session": session, "text": line})
 }
 
-// ErrStuck says that the harness's own line did not end.
-var ErrStuck = errors.New("the shell did not return")
+// errStuck says that the harness's own line did not end.
+var errStuck = errors.New("the shell did not return")
 
 // Type types a line of the harness's own and waits for its end.
-func (d *Desk) Type(session int, line string) (*Job, error) {
+func (d *replayDesk) Type(session int, line string) (*replayJob, error) {
 	if err := d.Send(session, line); err != nil {
 		return nil, err
 	}
@@ -128,14 +131,14 @@ func (d *Desk) Type(session int, line string) (*Job, error) {
 		return nil, err
 	}
 	if !t.Idle || t.Job == nil {
-		return nil, fmt.Errorf("%w from %.200q", ErrStuck, line)
+		return nil, fmt.Errorf("%w from %.200q", errStuck, line)
 	}
 	return t.Job, nil
 }
 
 // Must types a line of the harness's own, which has to succeed.
-func (d *Desk) Must(line string) (string, error) {
-	j, err := d.Type(Control, line)
+func (d *replayDesk) Must(line string) (string, error) {
+	j, err := d.Type(replayControl, line)
 	if err != nil {
 		return "", err
 	}
@@ -147,7 +150,7 @@ func (d *Desk) Must(line string) (string, error) {
 }
 
 // Interrupt is Ctrl-C for the command that runs in a session, and waits for its end.
-func (d *Desk) Interrupt(session int) error {
+func (d *replayDesk) Interrupt(session int) error {
 	t := d.Terminals[session]
 	if t.Job != nil {
 		t.Job.interrupted = true
@@ -159,20 +162,20 @@ func (d *Desk) Interrupt(session int) error {
 		return err
 	}
 	if !t.Ended() {
-		return fmt.Errorf("%w after Ctrl-C", ErrStuck)
+		return fmt.Errorf("%w after Ctrl-C", errStuck)
 	}
-	return d.Wait(TickTakes, func() bool { return t.Idle })
+	return d.Wait(replayTickTakes, func() bool { return t.Idle })
 }
 
-// ChunkBytes is how much of a file goes into one typed line.
-const ChunkBytes = 24 << 10
+// replayChunkBytes is how much of a file goes into one typed line.
+const replayChunkBytes = 24 << 10
 
 // WriteFile makes a file of any bytes by typing it.
-func (d *Desk) WriteFile(name string, data []byte) error {
+func (d *replayDesk) WriteFile(name string, data []byte) error {
 	redirect := ">"
 	for {
-		n := min(len(data), ChunkBytes)
-		line := fmt.Sprintf("printf %%s %s | base64 -d %s%s", base64.StdEncoding.EncodeToString(data[:n]), redirect, Quote(name))
+		n := min(len(data), replayChunkBytes)
+		line := fmt.Sprintf("printf %%s %s | base64 -d %s%s", base64.StdEncoding.EncodeToString(data[:n]), redirect, replayQuote(name))
 		if _, err := d.Must(line); err != nil {
 			return err
 		}
@@ -183,8 +186,8 @@ func (d *Desk) WriteFile(name string, data []byte) error {
 	}
 }
 
-// ShellLine runs a command by bash -c with variables of its own.
-func ShellLine(cmd string, env map[string]string) string {
+// replayShellLine runs a command by bash -c with variables of its own.
+func replayShellLine(cmd string, env map[string]string) string {
 	names := make([]string, 0, len(env))
 	for name := range env {
 		names = append(names, name)
@@ -192,10 +195,10 @@ func ShellLine(cmd string, env map[string]string) string {
 	slices.Sort(names)
 	var b strings.Builder
 	for _, name := range names {
-		b.WriteString(name + "=" + Quote(env[name]) + " ")
+		b.WriteString(name + "=" + replayQuote(env[name]) + " ")
 	}
-	return b.String() + "bash -c " + Quote(cmd)
+	return b.String() + "bash -c " + replayQuote(cmd)
 }
 
-// Quote writes a text so that a shell reads it back.
-func Quote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }
+// replayQuote writes a text so that a shell reads it back.
+func replayQuote(s string) string { return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'" }

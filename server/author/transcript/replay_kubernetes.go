@@ -1,17 +1,17 @@
-package replay
+package transcript
 
 import (
 	"fmt"
 	"slices"
 	"time"
 
+	"quorumlab/lab/observe/scenario"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/scenario"
 )
 
-// KubernetesWorld is what a recording of Kubernetes begins with: its machines by their names
+// replayKubernetesWorld is what a recording of Kubernetes begins with: its machines by their names
 // and addresses, a few minutes after the newest object of its cluster was made.
-func KubernetesWorld(s *scenario.Scenario) recording.World {
+func replayKubernetesWorld(s *scenario.Scenario) recording.World {
 	c := s.Header.Cluster
 	w := recording.World{Epoch: "2026-12-17T21:25:00Z", Shell: c.Nodes[0]}
 	for i, name := range c.Nodes {
@@ -32,38 +32,38 @@ func KubernetesWorld(s *scenario.Scenario) recording.World {
 	return w
 }
 
-// Player replays one recording of Kubernetes.
-type Player struct {
-	*Desk
-	Problems []Problem
+// replayPlayer replays one recording of Kubernetes.
+type replayPlayer struct {
+	*replayDesk
+	Problems []replayProblem
 	// Objects are those of the cluster that the recordings begin with.
 	Objects []scenario.Object
 
 	scenario *scenario.Scenario
 	out      *scenario.Scenario
 	captured scenario.Captured
-	jobs     map[string]*background
+	jobs     map[string]*replayBackground
 	starts   int // of components
 }
 
-// Problem is a step that was not done as it should.
-type Problem struct {
+// replayProblem is a step that was not done as it should.
+type replayProblem struct {
 	Line int
 	Text string
 }
 
-// background is a command that runs beside the others.
-type background struct {
+// replayBackground is a command that runs beside the others.
+type replayBackground struct {
 	session int
 	began   time.Duration
 }
 
-// Kubernetes replays a recording in a world that KubernetesWorld describes. The desk sees
+// playKubernetes replays a recording in a world that KubernetesWorld describes. The desk sees
 // its events. An error says that the world did not come up; one that ends on the way is a
 // problem of the step that it happened in.
-func Kubernetes(d *Desk, s *scenario.Scenario, objects []scenario.Object) (*scenario.Scenario, []Problem, error) {
-	p := &Player{
-		Desk: d, Objects: objects, scenario: s, jobs: map[string]*background{},
+func playKubernetes(d *replayDesk, s *scenario.Scenario, objects []scenario.Object) (*scenario.Scenario, []replayProblem, error) {
+	p := &replayPlayer{
+		replayDesk: d, Objects: objects, scenario: s, jobs: map[string]*replayBackground{},
 		out: &scenario.Scenario{Name: s.Name, File: "the replay of " + s.File, Header: s.Header, Line: s.Line},
 	}
 	if err := p.prepare(); err != nil {
@@ -73,7 +73,7 @@ func Kubernetes(d *Desk, s *scenario.Scenario, objects []scenario.Object) (*scen
 	for i := 0; i < len(s.Steps); {
 		n := max(1, p.together(i))
 		steps := s.Steps[i : i+n]
-		outcomes := make([]Outcome, n)
+		outcomes := make([]replayOutcome, n)
 		if ended == nil {
 			if ended = p.steps(steps, outcomes); ended != nil {
 				p.problem(&steps[0], "the simulation stopped: %v", ended)
@@ -91,14 +91,16 @@ func Kubernetes(d *Desk, s *scenario.Scenario, objects []scenario.Object) (*scen
 }
 
 // together is how many commands began at once, from the i-th step on.
-func (p *Player) together(i int) int { return min(p.scenario.Steps[i].AtOnce, len(p.scenario.Steps)-i) }
+func (p *replayPlayer) together(i int) int {
+	return min(p.scenario.Steps[i].AtOnce, len(p.scenario.Steps)-i)
+}
 
-func (p *Player) problem(s *scenario.Step, format string, args ...any) {
-	p.Problems = append(p.Problems, Problem{s.Line, fmt.Sprintf(format, args...)})
+func (p *replayPlayer) problem(s *scenario.Step, format string, args ...any) {
+	p.Problems = append(p.Problems, replayProblem{s.Line, fmt.Sprintf(format, args...)})
 }
 
 // steps does one step, or several commands that began together. An error ends the world.
-func (p *Player) steps(steps []scenario.Step, outcomes []Outcome) (err error) {
+func (p *replayPlayer) steps(steps []scenario.Step, outcomes []replayOutcome) (err error) {
 	s := &steps[0]
 	switch {
 	case len(steps) > 1:
@@ -118,7 +120,7 @@ func (p *Player) steps(steps []scenario.Step, outcomes []Outcome) (err error) {
 }
 
 // record adds the lab's own record of a step.
-func (p *Player) record(s *scenario.Step, o *Outcome) {
+func (p *replayPlayer) record(s *scenario.Step, o *replayOutcome) {
 	out := *s
 	out.Record = slices.Clone(s.Record)
 	if s.Prints() {

@@ -1,24 +1,24 @@
-package replay
+package transcript
 
 import (
 	"strings"
 
 	"quorumlab/lab/event"
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
-// Terminal is one session as its events show it.
-type Terminal struct {
-	Idle bool // it shows its prompt
-	Job  *Job // the command that was typed; nil until it begins
+// replayTerminal is one session as its events show it.
+type replayTerminal struct {
+	Idle bool       // it shows its prompt
+	Job  *replayJob // the command that was typed; nil until it begins
 }
 
 // Ended tells whether the command that was typed has ended. What it left unread
 // of its input may be the shell's next command.
-func (t *Terminal) Ended() bool { return t.Job != nil && t.Job.ended }
+func (t *replayTerminal) Ended() bool { return t.Job != nil && t.Job.ended }
 
-// Job is one command and what it printed.
-type Job struct {
+// replayJob is one command and what it printed.
+type replayJob struct {
 	n           int
 	beganMicros int64
 	tookMicros  int64
@@ -28,13 +28,13 @@ type Job struct {
 	pieces      [][2]string // stream (out or err) and text, in order
 }
 
-func (t *Terminal) see(e *event.Event) {
+func (t *replayTerminal) see(e *event.Event) {
 	switch e.Type {
 	case event.Prompt:
 		t.Idle = strings.HasSuffix(e.Text, "$ ") || strings.HasSuffix(e.Text, "# ")
 	case event.Command:
 		if t.Idle = false; t.Job == nil {
-			t.Job = &Job{n: e.N, beganMicros: e.T}
+			t.Job = &replayJob{n: e.N, beganMicros: e.T}
 		}
 	case event.Output:
 		if t.Job != nil && t.Job.n == e.N {
@@ -47,7 +47,7 @@ func (t *Terminal) see(e *event.Event) {
 	}
 }
 
-func (j *Job) print(stream, text string) {
+func (j *replayJob) print(stream, text string) {
 	if n := len(j.pieces); n > 0 && j.pieces[n-1][0] == stream {
 		j.pieces[n-1][1] += text
 		return
@@ -55,8 +55,8 @@ func (j *Job) print(stream, text string) {
 	j.pieces = append(j.pieces, [2]string{stream, text})
 }
 
-// Outcome is what came of a command.
-type Outcome struct {
+// replayOutcome is what came of a command.
+type replayOutcome struct {
 	scenario.Output
 	Ms          int64
 	Merged      []any // [[stream, text], …] if both streams have something
@@ -67,15 +67,15 @@ type Outcome struct {
 // of the command.
 const echoedInterrupt = "^C\n"
 
-// Outcome of a command that has ended.
-func (j *Job) Outcome() Outcome {
+// replayOutcome of a command that has ended.
+func (j *replayJob) Outcome() replayOutcome {
 	if n := len(j.pieces); j.interrupted && n > 0 && j.pieces[n-1][0] == "out" {
 		j.pieces[n-1][1] = strings.TrimSuffix(j.pieces[n-1][1], echoedInterrupt)
 		if j.pieces[n-1][1] == "" {
 			j.pieces = j.pieces[:n-1]
 		}
 	}
-	o := Outcome{Ms: j.tookMicros / 1000, Interrupted: j.interrupted}
+	o := replayOutcome{Ms: j.tookMicros / 1000, Interrupted: j.interrupted}
 	o.Exit = j.exit
 	for _, piece := range j.pieces {
 		if piece[0] == "err" {
@@ -99,7 +99,7 @@ func (j *Job) Outcome() Outcome {
 
 // In gives a step's record with what a command printed here, its fields in the order that they have
 // there.
-func (o *Outcome) In(record scenario.Object) (here scenario.Object) {
+func (o *replayOutcome) In(record scenario.Object) (here scenario.Object) {
 	for _, f := range record {
 		switch f.Name {
 		case "stdout":

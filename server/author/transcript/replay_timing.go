@@ -1,10 +1,10 @@
-package replay
+package transcript
 
 import (
 	"fmt"
 	"time"
 
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
 // This file keeps the result of a Kubernetes replay from depending on the seed.
@@ -21,19 +21,19 @@ const (
 
 // awaitControllers waits until the controllers have reacted to a command that has no recorded duration. Real
 // controllers do so while the next kubectl process starts, but the lab's kubectl starts instantly.
-func (p *Player) awaitControllers() error {
+func (p *replayPlayer) awaitControllers() error {
 	return p.Wait(quietTimeout, func() bool { return p.passed-p.lastCommit >= quietPeriod })
 }
 
 // alignClock waits until the time since boot is a multiple of period, plus offset. Elections take a random time,
 // which would otherwise shift all later steps relative to periodic work and to timestamps in whole seconds.
-func (p *Player) alignClock(period, offset time.Duration) error {
+func (p *replayPlayer) alignClock(period, offset time.Duration) error {
 	return p.Wait(period, func() bool { return p.passed%period == offset })
 }
 
 // slowDisk slows a member's disk and starts a write that changes no key. A slow disk has no effect until the next
 // write, and the cluster's own may be seconds away if its components are restarting.
-func (p *Player) slowDisk(s *scenario.Step, member string) error {
+func (p *replayPlayer) slowDisk(s *scenario.Step, member string) error {
 	const write = "etcdctl " + flags + " --command-timeout=100ms del /no-such-key"
 	return p.try(s, fmt.Sprintf("lab disk %s slow %gms && { %s || true; }", member, s.FdatasyncDelayMs, write))
 }

@@ -13,10 +13,9 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab/observe/scenario"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 )
 
 // Options say how to replay.
@@ -42,7 +41,7 @@ type Result struct {
 }
 
 // Problem is a step that was not done as it should.
-type Problem = replay.Problem
+type Problem = replayProblem
 
 // player is one replay under way.
 type player struct {
@@ -74,14 +73,14 @@ const worldsTried = 16
 // first. An error says that there is no result: no world did boot, or ctx
 // ended. A world that crashes on the way is a problem of the step that it
 // happened in.
-func Replay(ctx context.Context, module *host.Module, s *scenario.Scenario, options Options) (*Result, error) {
+func Replay(ctx context.Context, module *engine.Module, s *scenario.Scenario, options Options) (*Result, error) {
 	start := func(config recording.World, seed uint64, onEvent func([]byte)) (simulation, error) {
-		return module.Start(ctx, config, seed, host.Options{OnEvent: onEvent})
+		return module.Start(ctx, config, seed, engine.Options{OnEvent: onEvent})
 	}
-	return replayWith(ctx, engine{module.SHA256(), start}, s, options)
+	return replayWith(ctx, wasmWorld{module.SHA256(), start}, s, options)
 }
 
-func replayWith(ctx context.Context, e engine, s *scenario.Scenario, options Options) (*Result, error) {
+func replayWith(ctx context.Context, e wasmWorld, s *scenario.Scenario, options Options) (*Result, error) {
 	if len(s.Header.Cluster.Nodes) > 0 {
 		return replayKubernetes(ctx, e, s, options.Seed)
 	}
@@ -107,7 +106,7 @@ func (p *player) result() *Result {
 	return &Result{Recorded: p.out, Problems: p.problems, Run: p.recording()}
 }
 
-func replayIn(ctx context.Context, e engine, s *scenario.Scenario, seed uint64, strict bool) (*player, error) {
+func replayIn(ctx context.Context, e wasmWorld, s *scenario.Scenario, seed uint64, strict bool) (*player, error) {
 	p := &player{
 		scenario: s, out: &scenario.Scenario{Name: s.Name, File: "the replay of " + s.File, Header: s.Header, Line: s.Line},
 		jobs: map[string]*background{}, started: map[string]bool{}, strict: strict,
@@ -136,7 +135,7 @@ func replayIn(ctx context.Context, e engine, s *scenario.Scenario, seed uint64, 
 
 // notRun is what stands for a step that was never reached.
 func notRun(err error) *outcome {
-	return &outcome{Outcome: replay.Outcome{Output: scenario.Output{Stderr: "not run: " + err.Error() + "\n", Exit: -1}}}
+	return &outcome{replayOutcome: replayOutcome{Output: scenario.Output{Stderr: "not run: " + err.Error() + "\n", Exit: -1}}}
 }
 
 func (p *player) problem(s *scenario.Step, format string, args ...any) {
@@ -235,7 +234,7 @@ var errBoot = errors.New("found no seed that elects the recorded leader")
 // member leads.
 const seedsTried = 200
 
-func (p *player) boot(e engine, seed uint64) error {
+func (p *player) boot(e wasmWorld, seed uint64) error {
 	config, err := worldOf(p.scenario)
 	if err != nil {
 		return err
@@ -256,10 +255,10 @@ func (p *player) boot(e engine, seed uint64) error {
 
 // prepare brings the world to where the first step runs.
 func (p *player) prepare() error {
-	if err := p.Open(replay.Control); err != nil {
+	if err := p.Open(replayControl); err != nil {
 		return err
 	}
-	for _, session := range []int{replay.Foreground, replay.Control} {
+	for _, session := range []int{replayForeground, replayControl} {
 		if _, err := p.Type(session, "unset ETCDCTL_ENDPOINTS"); err != nil {
 			return err
 		}

@@ -12,7 +12,7 @@ import (
 
 	"quorumlab/internal/test/golden"
 	"quorumlab/internal/test/testlab"
-	"quorumlab/lab/scenario"
+	"quorumlab/lab/observe/scenario"
 )
 
 // TestTheHarness replays a recording that the lab made of itself: what the

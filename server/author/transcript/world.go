@@ -7,10 +7,9 @@ import (
 	"time"
 
 	"quorumlab/lab/event"
+	"quorumlab/lab/observe/scenario"
 	"quorumlab/lab/recording"
-	"quorumlab/lab/scenario"
-	"quorumlab/lab/scenario/replay"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // simulation is a *host.Run, or in tests a native simulation.
@@ -22,15 +21,15 @@ type simulation interface {
 	Close() error
 }
 
-// engine starts simulations.
-type engine struct {
+// wasmWorld starts simulations.
+type wasmWorld struct {
 	lab   string // SHA-256 of lab.wasm
 	start func(config recording.World, seed uint64, onEvent func(line []byte)) (simulation, error)
 }
 
 // world is a world that is looked at from outside.
 type world struct {
-	*replay.Desk
+	*replayDesk
 	run        simulation
 	rec        recording.Recording
 	members    map[string]*member
@@ -121,8 +120,8 @@ func machineNamed(name string, tls bool) recording.Machine {
 // bootPatience is how long a world may take to be ready, of virtual time.
 const bootPatience = time.Minute
 
-func bootWorld(e engine, config recording.World, seed uint64) (*world, error) {
-	w := &world{Desk: replay.NewDesk(), members: map[string]*member{}}
+func bootWorld(e wasmWorld, config recording.World, seed uint64) (*world, error) {
+	w := &world{replayDesk: replayNewDesk(), members: map[string]*member{}}
 	w.rec = recording.Recording{
 		Format: recording.Format, Lab: e.lab, World: config, Seed: seed, Inputs: []recording.Input{},
 	}
@@ -130,8 +129,8 @@ func bootWorld(e engine, config recording.World, seed uint64) (*world, error) {
 	if err != nil {
 		return nil, err
 	}
-	w.run, w.World = run, given{run, &w.rec}
-	done := func() bool { return w.Ready && w.Terminals[replay.Foreground].Idle }
+	w.run, w.replayWorld = run, given{run, &w.rec}
+	done := func() bool { return w.Ready && w.Terminals[replayForeground].Idle }
 	if err := w.Wait(bootPatience, done); err != nil {
 		run.Close()
 		return nil, err
@@ -144,11 +143,11 @@ func bootWorld(e engine, config recording.World, seed uint64) (*world, error) {
 }
 
 // kinds are the events that a replay has to see. The others are most of all.
-var kinds = judge.Types(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error,
+var kinds = engine.EventTypes(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error,
 	event.Member, event.Role, event.Leader, event.Log)
 
 func (w *world) see(line []byte) {
-	if !judge.Is(line, kinds) {
+	if !engine.IsEvent(line, kinds) {
 		return
 	}
 	e, err := event.Decode(line)

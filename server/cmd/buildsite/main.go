@@ -13,15 +13,12 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/internal/coursefs"
-	"quorumlab/server/internal/netlify"
-	"quorumlab/server/licenses"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
 	"quorumlab/server/site/kit"
-	"quorumlab/server/site/prelude"
 )
 
 type options struct {
@@ -92,9 +89,9 @@ func (o *options) makeSite() error {
 			return err
 		}
 	}
-	o.kit.Notices = func(packages []string) ([]licenses.Notice, error) { return licenses.Collect(o.kit.Root, packages) }
+	o.kit.Notices = func(packages []string) ([]site.Notice, error) { return site.CollectNotices(o.kit.Root, packages) }
 	if !o.local {
-		o.kit.Preludes = func(wasm []byte) ([]build.Recorded, error) { return prelude.Record(wasm, o.cache) }
+		o.kit.Preludes = func(wasm []byte) ([]build.Recorded, error) { return kit.RecordPreludes(wasm, o.cache) }
 	}
 	k, err := kit.Make(o.kit)
 	if err != nil {
@@ -135,7 +132,7 @@ func (o *options) checkPublishedLabs() error {
 	for _, lab := range site.EarlierLabs() {
 		labs = append(labs, lab.SHA256)
 	}
-	note, err := netlify.CheckLabs(context.Background(), strings.TrimSuffix(o.url, "/"), labs, os.Getenv)
+	note, err := checkPublishedLabs(context.Background(), strings.TrimSuffix(o.url, "/"), labs, os.Getenv)
 	if err == nil {
 		log("%s", note)
 	}

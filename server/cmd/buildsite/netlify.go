@@ -1,6 +1,4 @@
-// Package netlify stops a production build on Netlify that would take a lab away from learners. A saved or shared run
-// opens only in the lab that made it, and a site has only its own lab and those of releases.
-package netlify
+package main
 
 import (
 	"context"
@@ -13,13 +11,16 @@ import (
 	"time"
 )
 
-// ReplaceVariable names the lab that the owner agrees to remove, or is "any". Naming one keeps later labs protected,
-// even if the owner forgets the variable.
-const ReplaceVariable = "QUORUMLAB_REPLACE_LAB"
+// This file stops a production build on Netlify that would take a lab away from learners. A saved or shared run
+// opens only in the lab that made it, and a site has only its own lab and those of releases.
 
-// FirstVariable names the lab of a first deployment, which may go to a site that cannot be read yet. It has no effect
+// replaceVariable names the lab that the owner agrees to remove, or is "any". Naming one keeps later labs protected,
+// even if the owner forgets the variable.
+const replaceVariable = "QUORUMLAB_REPLACE_LAB"
+
+// firstVariable names the lab of a first deployment, which may go to a site that cannot be read yet. It has no effect
 // on a build of another lab, so it does no harm if the owner forgets it.
-const FirstVariable = "QUORUMLAB_FIRST_LAB"
+const firstVariable = "QUORUMLAB_FIRST_LAB"
 
 const (
 	timeout         = 30 * time.Second
@@ -30,16 +31,16 @@ const (
 // labFile matches a lab's address in a page of any release.
 var labFile = regexp.MustCompile(`\blab-([0-9a-f]{10})\.wasm`)
 
-// CheckLabs returns an error with instructions if the site at siteURL has a lab that is not in labs, which are the
+// checkPublishedLabs returns an error with instructions if the site at siteURL has a lab that is not in labs, which are the
 // SHA-256 hashes of the new site's, starting with its own. A site that cannot be read is an error too. getenv reads
 // Netlify's build variables. The note says why the build may continue.
-func CheckLabs(ctx context.Context, siteURL string, labs []string, getenv func(string) string) (note string, err error) {
+func checkPublishedLabs(ctx context.Context, siteURL string, labs []string, getenv func(string) string) (note string, err error) {
 	if deployContext := getenv("CONTEXT"); deployContext != "" && deployContext != "production" {
 		return "not a production build, so the published lab stays", nil
 	}
-	replace := strings.Fields(getenv(ReplaceVariable))
+	replace := strings.Fields(getenv(replaceVariable))
 	if slices.Contains(replace, "any") {
-		return "warning: " + ReplaceVariable + " is any, so learners' saved runs may no longer open", nil
+		return "warning: " + replaceVariable + " is any, so learners' saved runs may no longer open", nil
 	}
 	published, status, err := publishedLabs(ctx, siteURL)
 	if status == http.StatusNotFound {
@@ -49,10 +50,10 @@ func CheckLabs(ctx context.Context, siteURL string, labs []string, getenv func(s
 		// Only the owner can tell a new domain from a published site that is down. Netlify's variables cannot, because
 		// its cache can be cleared or expire.
 		own := labs[0][:shortHashLength]
-		if strings.TrimSpace(getenv(FirstVariable)) == own {
-			return "the site cannot be read, but " + FirstVariable + " names this lab as that of the first deployment", nil
+		if strings.TrimSpace(getenv(firstVariable)) == own {
+			return "the site cannot be read, but " + firstVariable + " names this lab as that of the first deployment", nil
 		}
-		return "", fmt.Errorf(unreadable, siteURL, err, FirstVariable, own, ReplaceVariable)
+		return "", fmt.Errorf(unreadable, siteURL, err, firstVariable, own, replaceVariable)
 	}
 	lost := slices.DeleteFunc(published, func(short string) bool {
 		return slices.ContainsFunc(labs, func(lab string) bool { return strings.HasPrefix(lab, short) })
@@ -62,9 +63,9 @@ func CheckLabs(ctx context.Context, siteURL string, labs []string, getenv func(s
 	}
 	names := strings.Join(lost, " ")
 	if slices.ContainsFunc(lost, func(short string) bool { return !slices.Contains(replace, short) }) {
-		return "", fmt.Errorf(stranding, siteURL, names, ReplaceVariable)
+		return "", fmt.Errorf(stranding, siteURL, names, replaceVariable)
 	}
-	return "warning: removing the lab " + names + ", as " + ReplaceVariable + " allows", nil
+	return "warning: removing the lab " + names + ", as " + replaceVariable + " allows", nil
 }
 
 const unreadable = `cannot tell which lab is published at %s: %w

@@ -1,4 +1,4 @@
-package netlify
+package main
 
 import (
 	"io"
@@ -45,17 +45,17 @@ func TestAProductionBuildKeepsThePublishedLabs(t *testing.T) {
 		"another lab":             {200, string(page), changed, uncached, true, "lacks the lab " + current[:10]},
 		"a release is missing":    {200, string(page), same[:len(same)-1], rebuilt, true, same[len(same)-1][:10]},
 		"a preview":               {200, string(page), changed, variables{"CONTEXT": "deploy-preview"}, false, "not a production"},
-		"this lab may go":         {200, string(page), changed, variables{ReplaceVariable: current[:10]}, false, "removing"},
-		"another lab could go":    {200, string(page), changed, variables{ReplaceVariable: "0123456789"}, true, "make keep"},
-		"any lab may go":          {401, "", changed, variables{ReplaceVariable: "any"}, false, "warning"},
+		"this lab may go":         {200, string(page), changed, variables{replaceVariable: current[:10]}, false, "removing"},
+		"another lab could go":    {200, string(page), changed, variables{replaceVariable: "0123456789"}, true, "make keep"},
+		"any lab may go":          {401, "", changed, variables{replaceVariable: "any"}, false, "warning"},
 		"nothing is published":    {404, "", changed, rebuilt, false, "yet"},
-		"no cache, no address":    {0, "", changed, uncached, true, FirstVariable + ` to "0000000000"`},
+		"no cache, no address":    {0, "", changed, uncached, true, firstVariable + ` to "0000000000"`},
 		"no cache, a password":    {401, "", changed, uncached, true, "status 401"},
 		"no cache, a firewall":    {403, "", changed, uncached, true, "status 403"},
 		"a parked domain":         {200, "For sale", changed, uncached, true, "not a page of Quorum Lab"},
-		"a first deployment":      {0, "", changed, variables{FirstVariable: "0000000000"}, false, "first deployment"},
-		"a later lab, unreadable": {0, "", append(changed, current), variables{FirstVariable: current[:10]}, true, "cannot tell"},
-		"not the first after all": {200, string(page), changed, variables{FirstVariable: "0000000000"}, true, "lacks the lab"},
+		"a first deployment":      {0, "", changed, variables{firstVariable: "0000000000"}, false, "first deployment"},
+		"a later lab, unreadable": {0, "", append(changed, current), variables{firstVariable: current[:10]}, true, "cannot tell"},
+		"not the first after all": {200, string(page), changed, variables{firstVariable: "0000000000"}, true, "lacks the lab"},
 		"an outage":               {503, "", changed, uncached, true, "status 503"},
 		"no connection":           {0, "", changed, rebuilt, true, "cannot tell"},
 		"a sign-in page":          {200, "Sign in", changed, rebuilt, true, "not a page of Quorum Lab"},
@@ -70,7 +70,7 @@ func TestAProductionBuildKeepsThePublishedLabs(t *testing.T) {
 		if test.status == 0 {
 			host.Close()
 		}
-		got, err := CheckLabs(t.Context(), host.URL, test.labs, func(name string) string { return test.variables[name] })
+		got, err := checkPublishedLabs(t.Context(), host.URL, test.labs, func(name string) string { return test.variables[name] })
 		host.Close()
 		if err != nil {
 			got = err.Error()

@@ -15,17 +15,16 @@ import (
 	"slices"
 	"syscall"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/dev"
-	"quorumlab/server/licenses"
+	"quorumlab/server/site"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/dev"
 	"quorumlab/server/site/kit"
-	"quorumlab/server/site/prelude"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
 )
 
 func main() {
@@ -54,7 +53,7 @@ func run(ctx context.Context, parts kit.Options, address, own string) error {
 	}
 	parts.Notices = noticesOnce(parts.Root)
 	parts.Preludes = func(wasm []byte) ([]build.Recorded, error) {
-		return prelude.Record(wasm, filepath.Join(parts.Root, "dist/cache"))
+		return kit.RecordPreludes(wasm, filepath.Join(parts.Root, "dist/cache"))
 	}
 	folders := []string{"content", "exercises", "static/src", "static/css", "static/templates", "static/public"}
 	for i := range folders {
@@ -109,15 +108,15 @@ func course(k *build.Kit, root, own string) build.Options {
 
 // noticesOnce asks for the notices only when other packages are bundled: it
 // takes Go a second to tell what is linked.
-func noticesOnce(root string) func(packages []string) ([]licenses.Notice, error) {
+func noticesOnce(root string) func(packages []string) ([]site.Notice, error) {
 	var last []string
-	var notices []licenses.Notice
-	return func(packages []string) ([]licenses.Notice, error) {
+	var notices []site.Notice
+	return func(packages []string) ([]site.Notice, error) {
 		if notices != nil && slices.Equal(last, packages) {
 			return notices, nil
 		}
 		var err error
-		notices, err = licenses.Collect(root, packages)
+		notices, err = site.CollectNotices(root, packages)
 		last = slices.Clone(packages)
 		return notices, err
 	}

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
 	"quorumlab/server/released"
 )
@@ -125,7 +125,7 @@ func (t *tree) replay(binary, file string, made *release) error {
 			return err
 		}
 	}
-	return plainjson.Write(&made.runs, r)
+	return readable.WriteJSON(&made.runs, r)
 }
 
 // epoch is what the worlds of a release begin with that name none: the first

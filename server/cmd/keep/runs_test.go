@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 )
 
 // `make keep` cannot archive a commit in which one of these scripts does not finish.
 func TestGoldenScriptsRun(t *testing.T) {
-	if rotation.Round() == 0 {
+	if simtest.Round() == 0 {
 		t.Skip("run it with `make prove ONLY=golden-scripts`")
 	}
 	built.Path(t, "quorumlab")

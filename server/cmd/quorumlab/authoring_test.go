@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/course"
+	"quorumlab/server/site/course"
 )
 
 // newExercise runs `exercise new`, and returns the directory and a function that edits its exercise.yaml.

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/course"
+	"quorumlab/server/site/course"
 )
 
 // brandedDir is a custom course with a name, a logo, a track, and a lesson with an image.

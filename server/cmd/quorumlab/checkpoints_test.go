@@ -14,33 +14,31 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/pgtest"
 	"quorumlab/internal/test/testlab"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/pgtest"
-	"quorumlab/server/internal/scriptrun"
-	"quorumlab/server/internal/verifier"
-	queue "quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/internal/workshopserver"
-	"quorumlab/server/play"
+	"quorumlab/server/cli"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
+	queue "quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/workshopserver"
 )
 
 // classroom is a workshop with one real exercise and one learner, on a simulated clock.
 type classroom struct {
 	*Course
 	ana      *Client
-	compiled *verifier.Verifier
+	compiled *queue.Verifier
 	preparer *queue.Preparer
 	exercise *exercises.Exercise // Ana's variant
 	seed     uint64
 }
 
-func newClassroom(t *testing.T, compiled *verifier.Verifier, id, form string) *classroom {
+func newClassroom(t *testing.T, compiled *queue.Verifier, id, form string) *classroom {
 	NoError(t, compiled.Wait(t.Context()))
 	e, err := course.FindExercise(id, nil)
 	NoError(t, err)
@@ -61,9 +59,9 @@ func newClassroom(t *testing.T, compiled *verifier.Verifier, id, form string) *c
 	return r
 }
 
-func compileEngine(t *testing.T, engine string) *verifier.Verifier {
-	options := verifier.Options{Replays: 1, Engine: engine, Timeout: time.Hour, CheckpointMB: verifier.DefaultCheckpointMB}
-	return verifier.Start(t.Context(), &labsource.Source{}, nil, &course.Known{}, options, Discard)
+func compileEngine(t *testing.T, engine string) *queue.Verifier {
+	options := queue.VerifierOptions{Replays: 1, Engine: engine, Timeout: time.Hour, CheckpointMB: queue.DefaultCheckpointMB}
+	return queue.StartVerifier(t.Context(), &course.LabSource{}, nil, &course.Known{}, options, Discard)
 }
 
 // solve lets Ana enter a command after each wait, and then the solution.
@@ -71,7 +69,7 @@ func (r *classroom) solve(waits ...time.Duration) *recording.Recording {
 	ctx, lab, known := r.T.Context(), r.compiled.Labs.Today(), course.Judgeable(r.exercise)
 	begin, err := r.compiled.Engine.Runbooks(ctx, lab)
 	NoError(r.T, err)
-	player, err := play.StartIn(lab, begin, play.Options{World: r.exercise.World, Seed: r.seed, Exercise: &known})
+	player, err := engine.StartPlayerIn(lab, begin, engine.PlayOptions{World: r.exercise.World, Seed: r.seed, Exercise: &known})
 	NoError(r.T, err)
 	defer player.Close()
 	for _, wait := range waits {
@@ -81,7 +79,7 @@ func (r *classroom) solve(waits ...time.Duration) *recording.Recording {
 	for line := range strings.Lines(r.exercise.Solution) {
 		NoError(r.T, player.Line(strings.TrimSuffix(line, "\n")))
 	}
-	NoError(r.T, player.Wait(play.Grace(known.Spec), player.Decided))
+	NoError(r.T, player.Wait(engine.Grace(known.Spec), player.Decided))
 	return player.Recording()
 }
 
@@ -181,7 +179,7 @@ func TestPlayIsTheSameFromACheckpoint(t *testing.T) {
 	t.Setenv("HOME", cache)
 	attempt := func() string {
 		var out bytes.Buffer
-		p := &scriptrun.Session{Exercise: "kill-the-leader", Seed: 1, Record: filepath.Join(t.TempDir(), "run.json"), Out: &out, Errs: &out}
+		p := &cli.ScriptSession{Exercise: "kill-the-leader", Seed: 1, Record: filepath.Join(t.TempDir(), "run.json"), Out: &out, Errs: &out}
 		if err := p.Run(t.Context(), module, strings.NewReader("lab kill leader; date\n"), false); err != notPassed {
 			t.Fatal(err)
 		}

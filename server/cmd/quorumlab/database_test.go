@@ -15,8 +15,8 @@ import (
 	"time"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/pgtest"
+	"quorumlab/internal/test/pgtest"
+	"quorumlab/server/cli"
 )
 
 func TestDatabase_slow(t *testing.T) {

@@ -7,16 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/edition"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/labs"
-	"quorumlab/server/play"
-	"quorumlab/server/wasmfile"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/edition"
+	"quorumlab/server/workshop/grading"
 )
 
 func TestInvalidGradingFlags(t *testing.T) {
@@ -47,12 +44,12 @@ func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 		}
 	}
 	ctx, newerLab := t.Context(), strings.Repeat("a", 64)
-	stored := func(sum string) (labs.Lab, bool) {
-		unknownSection := wasmfile.Join(wasmfile.Section{ID: 99})
-		return labs.Lab{SHA256: sum, Wasm: func() ([]byte, error) { return unknownSection, nil }}, true
+	stored := func(sum string) (engine.Lab, bool) {
+		unknownSection := engine.JoinSections(engine.Section{ID: 99})
+		return engine.Lab{SHA256: sum, Wasm: func() ([]byte, error) { return unknownSection, nil }}, true
 	}
-	options := verifier.Options{Replays: 1, Engine: "node", Timeout: time.Hour}
-	c := verifier.Start(ctx, &labsource.Source{}, stored, &course.Known{}, options, slog.New(slog.DiscardHandler))
+	options := grading.VerifierOptions{Replays: 1, Engine: "node", Timeout: time.Hour}
+	c := grading.StartVerifier(ctx, &course.LabSource{}, stored, &course.Known{}, options, slog.New(slog.DiscardHandler))
 	check(c.Wait(ctx))
 	all, err := exercises.All()
 	check(err)
@@ -60,7 +57,7 @@ func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 	check(err)
 	begin, err := c.Engine.Runbooks(ctx, c.Labs.Today())
 	check(err)
-	player, err := play.StartIn("", begin, play.Options{World: all[0].World, Exercise: &course.Judgeables(all[:1])[0]})
+	player, err := engine.StartPlayerIn("", begin, engine.PlayOptions{World: all[0].World, Exercise: &course.Judgeables(all[:1])[0]})
 	check(err)
 	check(player.Close())
 	replay := func(e *workshop.Edition, lab string) error {

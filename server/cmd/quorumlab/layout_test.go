@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/console"
 	"quorumlab/internal/layout"
 	"quorumlab/internal/test/built"
-	"quorumlab/server/internal/cli/layoutcmd"
-	"quorumlab/server/internal/console"
+	"quorumlab/server/cli"
 )
 
 func TestLayoutErrors(t *testing.T) {
@@ -63,7 +63,7 @@ func TestLayoutIsReproducible_slow(t *testing.T) {
 	if row := report.Rows[5]; row.Failure != "link a,b" || wait < 900 || row.Pause.MedianMs != wait {
 		t.Errorf("the recording pauses for %v ms, but the row is %+v", wait, row)
 	}
-	text := layoutcmd.Text(&report, &report.Rows[5])
+	text := cli.Text(&report, &report.Rows[5])
 	for _, want := range []string{"\nsite a  ", " NO ", "LEADER WAS IN", "throughput or memory", "a,b 10 ms", "/layout/#site=a=2&site=b=1&"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the text lacks %q:\n%s", want, text)

@@ -16,29 +16,9 @@ import (
 	"github.com/spf13/cobra"
 	_ "golang.org/x/crypto/x509roots/fallback" // the container image has no certificates with which to verify an LMS
 
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/cli/benchcmd"
-	"quorumlab/server/internal/cli/classcmd"
-	"quorumlab/server/internal/cli/exercisecmd"
-	"quorumlab/server/internal/cli/gradecmd"
-	"quorumlab/server/internal/cli/gradercmd"
-	"quorumlab/server/internal/cli/incidentcmd"
-	"quorumlab/server/internal/cli/layoutcmd"
-	"quorumlab/server/internal/cli/lessoncmd"
-	"quorumlab/server/internal/cli/licensescmd"
-	"quorumlab/server/internal/cli/playcmd"
-	"quorumlab/server/internal/cli/procedurecmd"
-	"quorumlab/server/internal/cli/provecmd"
-	"quorumlab/server/internal/cli/replaycmd"
-	"quorumlab/server/internal/cli/runbookcmd"
-	"quorumlab/server/internal/cli/servecmd"
-	"quorumlab/server/internal/cli/sitecmd"
-	"quorumlab/server/internal/cli/snapshotcmd"
-	"quorumlab/server/internal/cli/transcriptcmd"
-	"quorumlab/server/internal/cli/upcmd"
-	"quorumlab/server/internal/cli/versioncmd"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/labsource"
+	"quorumlab/internal/console"
+	"quorumlab/server/cli"
+	"quorumlab/server/site/course"
 )
 
 // `make release` sets these with the linker's -X flag.
@@ -61,8 +41,8 @@ func main() {
 }
 
 func root() *cobra.Command {
-	source := &labsource.Source{}
-	built := versioncmd.Packaged{Version: packageVersion, Commit: packageCommit}
+	source := &course.LabSource{}
+	built := cli.Packaged{Version: packageVersion, Commit: packageCommit}
 	var showVersion bool
 	cmd := &cobra.Command{
 		Use:   "quorumlab",
@@ -81,7 +61,7 @@ build, random seed and inputs always produce the same events.`,
 		Args: cli.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if showVersion {
-				return versioncmd.Print(cmd.OutOrStdout(), source, built)
+				return cli.PrintVersion(cmd.OutOrStdout(), source, built)
 			}
 			return cmd.Help()
 		},
@@ -94,26 +74,26 @@ build, random seed and inputs always produce the same events.`,
 	})
 	cmd.Flags().BoolVar(&showVersion, "version", false, "print the same as the version command")
 	cmd.AddCommand(
-		benchcmd.Command(source),
-		classcmd.Command(),
-		exercisecmd.Command(source),
-		gradecmd.Command(source),
-		gradercmd.Command(source),
-		incidentcmd.Command(),
-		layoutcmd.Command(source),
-		lessoncmd.Command(source),
-		licensescmd.Command(),
-		playcmd.Command(source),
-		procedurecmd.Command(),
-		provecmd.Command(source),
-		replaycmd.Command(source),
-		runbookcmd.Command(source),
-		servecmd.Command(source),
-		sitecmd.Command(),
-		snapshotcmd.Command(),
-		transcriptcmd.Command(source),
-		upcmd.Command(source),
-		versioncmd.Command(source, built),
+		cli.BenchCommand(source),
+		cli.ClassCommand(),
+		cli.ExerciseCommand(source),
+		cli.GradeCommand(source),
+		cli.GraderCommand(source),
+		cli.IncidentCommand(),
+		cli.LayoutCommand(source),
+		cli.LessonCommand(source),
+		cli.LicensesCommand(),
+		cli.PlayCommand(source),
+		cli.ProcedureCommand(),
+		cli.ProveCommand(source),
+		cli.ReplayCommand(source),
+		cli.RunbookCommand(source),
+		cli.ServeCommand(source),
+		cli.SiteCommand(),
+		cli.SnapshotCommand(),
+		cli.TranscriptCommand(source),
+		cli.UpCommand(source),
+		cli.VersionCommand(source, built),
 	)
 	finishCommands(cmd, source)
 	return cmd
@@ -125,7 +105,7 @@ var withoutLab = []string{
 }
 
 // finishCommands gives a command and those below it what they all share.
-func finishCommands(cmd *cobra.Command, source *labsource.Source) {
+func finishCommands(cmd *cobra.Command, source *course.LabSource) {
 	if slices.Contains(withoutLab, strings.TrimPrefix(cmd.CommandPath(), "quorumlab ")) {
 		source = nil
 	}

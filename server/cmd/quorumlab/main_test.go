@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/console"
 	"quorumlab/internal/test/built"
-	"quorumlab/server/internal/console"
 	"quorumlab/server/site"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/course"
+	"quorumlab/server/site/course"
 )
 
 func TestNewLessonsPassTheCheck(t *testing.T) {

@@ -12,10 +12,9 @@ import (
 	"testing"
 
 	"quorumlab/server"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/verifier"
 	"quorumlab/server/site"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
 )
 
 // ownDir is an instructor's folder: one lesson, one exercise of two variants.
@@ -78,7 +77,7 @@ func TestOwnExerciseIsJudged_slow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	compiled := verifier.Start(t.Context(), &labsource.Source{File: labFile}, nil, known, verifier.Options{Replays: 1}, slog.New(slog.DiscardHandler))
+	compiled := grading.StartVerifier(t.Context(), &course.LabSource{File: labFile}, nil, known, grading.VerifierOptions{Replays: 1}, slog.New(slog.DiscardHandler))
 	app := server.New(server.Config{Static: files, Judge: compiled.Judge})
 	for i, variant := range all[0].Variants {
 		record := filepath.Join(t.TempDir(), "run.json")

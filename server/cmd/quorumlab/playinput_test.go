@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/scriptrun"
+	"quorumlab/server/cli"
 )
 
 // notPassed is the error of `play` for an attempt that ran to its end, and failed.
-var notPassed = scriptrun.ErrNotPassed
+var notPassed = cli.ErrNotPassed
 
 func TestFlagsWithoutEffectAreRefused(t *testing.T) {
 	t.Chdir(t.TempDir())

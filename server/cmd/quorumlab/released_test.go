@@ -11,12 +11,10 @@ import (
 	"testing"
 
 	"quorumlab/server"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine"
 	"quorumlab/server/released"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
 )
 
 // TestALabHasTheExercisesOfItsRelease and no others but an instructor's own.
@@ -29,7 +27,7 @@ func TestALabHasTheExercisesOfItsRelease(t *testing.T) {
 		t.Fatal("the folder has no exercises")
 	}
 	today := strings.Repeat("0", 64)
-	known := k.By(labs.New(labs.Lab{SHA256: today}, host.Compile, ""))
+	known := k.By(engine.NewLabs(engine.Lab{SHA256: today}, engine.Compile, ""))
 	for _, r := range released.All() {
 		want := map[string]bool{}
 		for _, e := range released.ExercisesOf(r.Lab.SHA256) {
@@ -108,7 +106,7 @@ func TestARunOfAnEarlierReleaseIsJudged_slow(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	compiled := verifier.Start(t.Context(), &labsource.Source{File: labFile}, nil, known, verifier.Options{Replays: 1}, slog.New(slog.DiscardHandler))
+	compiled := grading.StartVerifier(t.Context(), &course.LabSource{File: labFile}, nil, known, grading.VerifierOptions{Replays: 1}, slog.New(slog.DiscardHandler))
 	app := server.New(server.Config{Static: nil, Judge: compiled.Judge})
 	r := httptest.NewRequest("POST", "/api/v1/verdicts", bytes.NewReader(run))
 	r.Header.Set("Content-Type", "application/json")

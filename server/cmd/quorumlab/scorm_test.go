@@ -13,7 +13,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/scorm"
+	"quorumlab/server/site/build"
 )
 
 func TestSCORMPackageOfTheWholeCourse_slow(t *testing.T) {
@@ -28,8 +28,8 @@ func TestSCORMPackageOfTheWholeCourse_slow(t *testing.T) {
 	}
 	// static/test/scorm.test.ts checks that MaxSteps completed steps fit into suspend_data.
 	steps, _ := strconv.Atoi(regexp.MustCompile(`(\d+) steps`).FindStringSubmatch(out)[1])
-	if steps < 100 || steps > scorm.MaxSteps {
-		t.Errorf("want every lesson and exercise, and at most %d: %s", scorm.MaxSteps, out)
+	if steps < 100 || steps > build.MaxSteps {
+		t.Errorf("want every lesson and exercise, and at most %d: %s", build.MaxSteps, out)
 	}
 	archive, err := zip.OpenReader(file)
 	if err != nil {

@@ -17,8 +17,8 @@ import (
 
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/internal/cli"
-	"quorumlab/server/internal/workshopserver"
+	"quorumlab/server/cli"
+	"quorumlab/server/workshop/workshopserver"
 )
 
 // A server that is told to stop answers those whose runs it judges, and ends

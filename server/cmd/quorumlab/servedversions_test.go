@@ -6,17 +6,16 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/internal/workshopserver"
 	"quorumlab/server/site"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/workshopserver"
 )
 
 const ownExercise = "exercises/save-before-you-break/exercise.yaml"
@@ -42,7 +41,7 @@ func TestAnEditedExerciseIsGradedAsItWasServed_slow(t *testing.T) {
 		NoError(t, err)
 		stop = func() { cancel(); rooms.Close() }
 		compiled.Known.Store(&course.Known{Own: course.Judgeables(whole)})
-		NoError(t, rooms.Start(ctx, &labsource.Source{}, &course.Custom{}, files, compiled))
+		NoError(t, rooms.Start(ctx, &course.LabSource{}, &course.Custom{}, files, compiled))
 	}
 	expect := func(what string, rec *recording.Recording, status int, text string) {
 		t.Helper()
@@ -84,7 +83,7 @@ func TestServedBuiltInExercisesBelongToTheirLab(t *testing.T) {
 	k, err := course.LoadKnown([]string{ownDir})
 	NoError(t, err)
 	db := OpenStore(t, t.TempDir())
-	NoError(t, db.Labs.AddServed(t.Context(), verifier.ServedVersions(k, "this")))
+	NoError(t, db.Labs.AddServed(t.Context(), grading.ServedVersions(k, "this")))
 	for version, want := range map[labstore.ServedVersion]bool{
 		{SHA256: k.Course[0].SHA256, Lab: "this"}:  true,
 		{SHA256: k.Course[0].SHA256, Lab: "other"}: false,

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/cli"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/cli"
 )
 
 func TestServerCommandsUseOrRefuseTheirInput(t *testing.T) {

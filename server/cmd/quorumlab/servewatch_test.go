@@ -10,12 +10,11 @@ import (
 	"sync/atomic"
 	"testing"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/server"
-	"quorumlab/server/internal/cli/servecmd"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/verifier"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/cli"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
 )
 
 func TestWatchRefusals(t *testing.T) {
@@ -34,7 +33,7 @@ func TestWatchFromAnEmptyDirectory_slow(t *testing.T) {
 	needSite(t)
 	dir, public := t.TempDir(), &url.URL{Scheme: "http", Host: "localhost", Path: "/etcd"}
 	var graded atomic.Pointer[course.Known]
-	preview, err := servecmd.WatchCourse(t.Context(), &labsource.Source{}, dir, public, graded.Store, Discard)
+	preview, err := cli.WatchCourse(t.Context(), &course.LabSource{}, dir, public, graded.Store, Discard)
 	NoError(t, err)
 	app := server.New(server.Config{Static: preview, URL: public})
 	await := func(page, text string) {
@@ -59,7 +58,7 @@ func TestWatchFromAnEmptyDirectory_slow(t *testing.T) {
 
 	NoError(t, os.Rename(filepath.Join(dir, ownExercise+".txt"), filepath.Join(dir, ownExercise)))
 	await("/lessons/our-backups/", "Save before you break")
-	if !verifier.HasExercise(graded.Load().Own, "save-before-you-break") {
+	if !grading.HasExercise(graded.Load().Own, "save-before-you-break") {
 		t.Error("the served exercise is not graded")
 	}
 

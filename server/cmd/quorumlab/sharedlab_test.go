@@ -5,25 +5,24 @@ import (
 	"hash/crc32"
 	"sync"
 
-	"quorumlab/server/host"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
 )
 
 // Loading a lab takes most of a second even from the cache, and no command closes one.
 func init() {
-	labsource.Compile, labsource.CompileInterruptible = compilingOnce(labsource.Compile), compilingOnce(labsource.CompileInterruptible)
+	course.Compile, course.CompileInterruptible = compilingOnce(course.Compile), compilingOnce(course.CompileInterruptible)
 }
 
-func compilingOnce(compile labs.Compiler) labs.Compiler {
+func compilingOnce(compile engine.Compiler) engine.Compiler {
 	type key struct {
 		checksum uint32
 		cacheDir string
 	}
 	var modules sync.Map
-	return func(ctx context.Context, wasm []byte, cacheDir string) (*host.Module, error) {
-		once := sync.OnceValues(func() (*host.Module, error) { return compile(context.WithoutCancel(ctx), wasm, cacheDir) })
+	return func(ctx context.Context, wasm []byte, cacheDir string) (*engine.Module, error) {
+		once := sync.OnceValues(func() (*engine.Module, error) { return compile(context.WithoutCancel(ctx), wasm, cacheDir) })
 		module, _ := modules.LoadOrStore(key{crc32.ChecksumIEEE(wasm), cacheDir}, once)
-		return module.(func() (*host.Module, error))()
+		return module.(func() (*engine.Module, error))()
 	}
 }

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"quorumlab/internal/console"
 	"quorumlab/server"
-	"quorumlab/server/internal/console"
 	"quorumlab/server/site"
 )
 

@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/backup"
 	"quorumlab/internal/test/golden"
 	"quorumlab/internal/test/testsnapshot"
 )
 
-const kubernetesBackup = "../../../internal/dbcheck/testdata/kubernetes.db.gz"
+const kubernetesBackup = "../../../internal/backup/testdata/kubernetes.db.gz"
 
 func TestSnapshotCheckReport(t *testing.T) {
 	out, _, err := quorumlab(t, "", "snapshot", "check", kubernetesBackup)
@@ -52,7 +52,7 @@ func TestSnapshotCheckRefusals(t *testing.T) {
 		"expected one FILE":             {},
 		"no such file":                  {"none.db"},
 		"its file member/snap/db":       {"."},
-		"compressed with xz":            {"../../../internal/unpack/testdata/b.db.xz"},
+		"compressed with xz":            {"../../../internal/backup/testdata/b.db.xz"},
 		"the names are alarm, archive,": {"-", "--strict", "--allow", "alarms"},
 		"used with --strict=false":      {"-", "--strict=false", "--allow", "alarm"},
 		"select one with --entry NAME":  {"-"},
@@ -61,7 +61,7 @@ func TestSnapshotCheckRefusals(t *testing.T) {
 		if err == nil || !strings.Contains(err.Error(), want) || out != "" {
 			t.Errorf("%q: %v\n%s", args, err, out)
 		}
-		var report dbcheck.Report
+		var report backup.Report
 		out, _, err = quorumlab(t, string(testsnapshot.Zipped("a", "b")), append([]string{"snapshot", "check", "--json"}, args...)...)
 		if err == nil || json.Unmarshal([]byte(out), &report) != nil || !strings.Contains(out, `"intact": false`) ||
 			report.Problems[0].Kind != "unchecked" || !strings.Contains(report.Problems[0].Message, want) {

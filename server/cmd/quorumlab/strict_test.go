@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/console"
+	"quorumlab/internal/console"
 )
 
-// The rules are tested in server/internal/strict. These tests cover what the commands add.
+// The rules are tested in server/operate. These tests cover what the commands add.
 
 func TestPlayStrict(t *testing.T) {
 	needSite(t)

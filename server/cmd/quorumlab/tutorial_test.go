@@ -13,8 +13,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/crowd"
-	"quorumlab/server/internal/console"
+	"quorumlab/internal/console"
+	"quorumlab/internal/test/crowd"
 )
 
 // `play` stands in for the browser, both in the sandbox and as the learner.

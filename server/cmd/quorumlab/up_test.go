@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/console"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/up"
+	"quorumlab/server/operate/up"
 )
 
 // TestUpClient is the command that TestUpRunsACommand gives to up. It prints what it gets from the cluster.

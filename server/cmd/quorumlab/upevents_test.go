@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/console"
+	"quorumlab/internal/console"
 )
 
 // TestLateFailureClient is a command for up. It fills the recording, and then makes a request that fails.

@@ -16,8 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/internal/console"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/console"
 )
 
 // ownProgram loses the response to the first write, and ends after the second.

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/console"
 	"quorumlab/lab/event"
-	"quorumlab/server/internal/console"
 )
 
 func TestUpKeysFollowFromTheSecretAndNotFromTheSeed(t *testing.T) {

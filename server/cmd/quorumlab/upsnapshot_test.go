@@ -16,10 +16,10 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/console"
 	"quorumlab/internal/test/testsnapshot"
-	"quorumlab/lab/api"
-	"quorumlab/lab/snapfile"
-	"quorumlab/server/internal/console"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 // zipOf writes a zip file with some entries, and returns its path.

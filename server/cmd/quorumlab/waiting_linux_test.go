@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/verifier"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop/grading"
 )
 
 // TestWaiting is the part of `make bench-waiting` that measures grading and play. It is a test because it uses the
@@ -59,7 +59,7 @@ func (r *classroom) fullReplay(rec *recording.Recording) (wall, cpu time.Duratio
 }
 
 // measureSubmission has a command every 25 seconds.
-func measureSubmission(t *testing.T, compiled *verifier.Verifier) {
+func measureSubmission(t *testing.T, compiled *grading.Verifier) {
 	r := newClassroom(t, compiled, waitingExercise, "")
 	rec := r.solve(slices.Repeat([]time.Duration{25 * time.Second}, 21)...)
 	fullWall, fullCPU := r.fullReplay(rec)
@@ -71,7 +71,7 @@ func measureSubmission(t *testing.T, compiled *verifier.Verifier) {
 }
 
 // measurePauses has five pauses of 100 seconds, each after a passed step. No core is free to prepare the run.
-func measurePauses(t *testing.T, compiled *verifier.Verifier) {
+func measurePauses(t *testing.T, compiled *grading.Verifier) {
 	r := newClassroom(t, compiled, waitingExercise, "&partial=1")
 	rec := r.solve(append([]time.Duration{20 * time.Second}, slices.Repeat([]time.Duration{100 * time.Second}, 5)...)...)
 	_, full := r.fullReplay(rec)

@@ -10,7 +10,7 @@ import (
 	"io"
 	"os"
 
-	"quorumlab/server/wasmfile"
+	"quorumlab/server/engine"
 )
 
 func main() {
@@ -46,7 +46,7 @@ func slim(module []byte) (out []byte, err error) {
 			out, err = nil, errModule
 		}
 	}()
-	sections, err := wasmfile.Sections(module)
+	sections, err := engine.Sections(module)
 	if err != nil {
 		return nil, err
 	}
@@ -54,13 +54,13 @@ func slim(module []byte) (out []byte, err error) {
 		return nil, err
 	}
 	for i, s := range sections {
-		if s.ID == wasmfile.Data {
+		if s.ID == engine.Data {
 			if sections[i].Content, err = data(s.Content); err != nil {
 				return nil, err
 			}
 		}
 	}
-	return wasmfile.Join(sections...), nil
+	return engine.JoinSections(sections...), nil
 }
 
 // reader takes a section apart. It panics behind the end.
@@ -79,7 +79,7 @@ func (r *reader) unsigned() uint64 {
 }
 
 func (r *reader) signed() int64 {
-	v, n := wasmfile.Signed(r.rest)
+	v, n := engine.ReadSigned(r.rest)
 	r.take(n)
 	return v
 }
@@ -125,7 +125,7 @@ func data(section []byte) ([]byte, error) {
 			}
 			next = zeros(mem, to)
 		}
-		segments = append(wasmfile.AppendSigned(append(segments, memory, constant), int64(from)), end)
+		segments = append(engine.AppendSigned(append(segments, memory, constant), int64(from)), end)
 		segments = append(binary.AppendUvarint(segments, uint64(to-from)), mem[from:to]...)
 		from = next
 	}

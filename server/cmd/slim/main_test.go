@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/server/wasmfile"
+	"quorumlab/server/engine"
 )
 
 func TestSlim(t *testing.T) {
@@ -29,7 +29,7 @@ func TestSlim(t *testing.T) {
 
 func TestNumbers(t *testing.T) {
 	for _, v := range []int64{0, 1, 63, 64, 127, 128, 8191, 8192, 1 << 31, -1, -64, -65} {
-		r := reader{wasmfile.AppendSigned(nil, v)}
+		r := reader{engine.AppendSigned(nil, v)}
 		if got := r.signed(); got != v || len(r.rest) > 0 {
 			t.Errorf("%d became %d", v, got)
 		}

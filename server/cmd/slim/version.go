@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"regexp"
 
-	"quorumlab/server/wasmfile"
+	"quorumlab/server/engine"
 )
 
 // linker is the Go version whose layout symbols.go describes. Before changing it, compare runtime/symtab.go,
@@ -15,9 +15,9 @@ const linker = "go1.27"
 var goVersion = regexp.MustCompile(`go\d+\.\d+`)
 
 // checkLinker fails unless the module has the layout that symbols.go expects.
-func checkLinker(sections []wasmfile.Section) error {
+func checkLinker(sections []engine.Section) error {
 	for _, s := range sections {
-		if s.ID != wasmfile.Custom || !bytes.HasPrefix(s.Content, []byte("\x09producers")) {
+		if s.ID != engine.Custom || !bytes.HasPrefix(s.Content, []byte("\x09producers")) {
 			continue
 		}
 		if version := goVersion.Find(s.Content); string(version) != linker {

@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"time"
 
-	"quorumlab/server/internal/diskspace"
+	"quorumlab/internal/datadir"
 )
 
 const (
@@ -87,7 +87,7 @@ func (d *Dir) remove(name string) { d.warn(os.Remove(filepath.Join(d.Path, name)
 
 // spareBytes is negative if the disk is too full for checkpoints.
 func (d *Dir) spareBytes() int64 {
-	measure := diskspace.Free
+	measure := datadir.FreeSpace
 	if d.free != nil {
 		measure = d.free
 	}

@@ -4,9 +4,8 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/exercises"
-	"quorumlab/server/host"
-	"quorumlab/server/play"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
 )
 
 // afterStuck is the virtual time that a line may take once the script has hung with an earlier seed. With the usual ten
@@ -16,14 +15,14 @@ const afterStuck = 2 * time.Minute
 // Grade runs a script with consecutive seeds. The results are the same on every machine, because only the script's own
 // failures fail a seed. Any other error, such as a deadline in real time, is returned without results.
 func Grade(
-	begin play.Begin, e *exercises.Exercise, script string, first uint64, seeds int, within host.Options,
+	begin engine.Begin, e *exercises.Exercise, script string, first uint64, seeds int, within engine.Options,
 ) (results []Result, err error) {
-	options := play.Options{Host: within}
+	options := engine.PlayOptions{Host: within}
 	for i := range seeds {
 		options.Seed = first + uint64(i)
 		result, err := run(begin, e.ForSeed(options.Seed), script, options)
-		_, stuck := errors.AsType[*play.Stuck](err)
-		_, crashed := errors.AsType[*host.Crash](err)
+		_, stuck := errors.AsType[*engine.Stuck](err)
+		_, crashed := errors.AsType[*engine.Crash](err)
 		if stuck {
 			options.Patience = afterStuck
 		} else if err != nil && !crashed && !errors.Is(err, errIncomplete) {

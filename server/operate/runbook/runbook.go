@@ -14,14 +14,12 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/event"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/authoring"
-	"quorumlab/server/judge"
-	"quorumlab/server/play"
-	"quorumlab/server/prove"
+	"quorumlab/server/author"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify/prove"
 )
 
 // Clients is where the incident's own clients write and read; their history is
@@ -48,29 +46,29 @@ type Result struct {
 }
 
 // Run runs a script with one seed; an empty script leaves the incident alone.
-func Run(ctx context.Context, module *host.Module, e *exercises.Exercise, script string, seed uint64) Result {
-	return RunWithin(ctx, module, e, script, seed, host.Options{})
+func Run(ctx context.Context, module *engine.Module, e *exercises.Exercise, script string, seed uint64) Result {
+	return RunWithin(ctx, module, e, script, seed, engine.Options{})
 }
 
 // RunWithin runs a stranger's script, within what the options let its world take.
-func RunWithin(ctx context.Context, module *host.Module, e *exercises.Exercise, script string, seed uint64, within host.Options) Result {
-	r, _ := RunIn(play.Within(ctx, module), e, script, seed, within) // the error is in r.Why
+func RunWithin(ctx context.Context, module *engine.Module, e *exercises.Exercise, script string, seed uint64, within engine.Options) Result {
+	r, _ := RunIn(engine.PlayWithin(ctx, module), e, script, seed, within) // the error is in r.Why
 	return r
 }
 
 // RunIn is RunWithin for any engine, which must deliver the [Observed] events. If the script did not run to its end,
 // it returns the reason both as the error and in Result.Why.
-func RunIn(begin play.Begin, e *exercises.Exercise, script string, seed uint64, within host.Options) (Result, error) {
-	return run(begin, e, script, play.Options{Seed: seed, Host: within})
+func RunIn(begin engine.Begin, e *exercises.Exercise, script string, seed uint64, within engine.Options) (Result, error) {
+	return run(begin, e, script, engine.PlayOptions{Seed: seed, Host: within})
 }
 
-func run(begin play.Begin, e *exercises.Exercise, script string, options play.Options) (Result, error) {
+func run(begin engine.Begin, e *exercises.Exercise, script string, options engine.PlayOptions) (Result, error) {
 	r := Result{Seed: options.Seed}
 	clients := &prove.Observer{Prefix: Clients}
-	exercise := judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
+	exercise := engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
 	options.World, options.Exercise = e.World, &exercise
 	options.Host.OnEvent = watch(clients)
-	player, err := play.StartIn("", begin, options)
+	player, err := engine.StartPlayerIn("", begin, options)
 	if player != nil {
 		defer player.Close()
 	}
@@ -88,12 +86,12 @@ func run(begin play.Begin, e *exercises.Exercise, script string, options play.Op
 // Observed are the types of the events that make up the client history.
 var Observed = []event.Type{event.Request, event.Reply}
 
-var kinds = judge.Types(Observed...)
+var kinds = engine.EventTypes(Observed...)
 
 // watch gives the clients' events to an observer.
 func watch(clients *prove.Observer) func(line []byte) {
 	return func(line []byte) {
-		if !judge.Is(line, kinds) {
+		if !engine.IsEvent(line, kinds) {
 			return
 		}
 		if e, err := event.Decode(line); err == nil {
@@ -102,7 +100,7 @@ func watch(clients *prove.Observer) func(line []byte) {
 	}
 }
 
-func typed(player *play.Player, script string) error {
+func typed(player *engine.Player, script string) error {
 	for line := range strings.Lines(script) {
 		if err := player.Line(strings.TrimSuffix(line, "\n")); err != nil {
 			return err
@@ -115,7 +113,7 @@ func typed(player *play.Player, script string) error {
 }
 
 // judge looks at safety first: a recovery that lost something is none.
-func (r *Result) judge(e *exercises.Exercise, v *judge.Verdict, clients *prove.Observer) {
+func (r *Result) judge(e *exercises.Exercise, v *engine.Verdict, clients *prove.Observer) {
 	r.UnavailableMs, r.Commands, r.StopsAt = v.UnavailableMs, v.Commands, v.StopsAt()
 	r.Answered, r.Failed = clients.Counts()
 	is, known := true, true
@@ -139,7 +137,7 @@ func (r *Result) judge(e *exercises.Exercise, v *judge.Verdict, clients *prove.O
 
 // firstViolation returns the first violation that explains a failure, or nil. A default rule applies only to the end
 // state: it counts while a step still names it.
-func firstViolation(spec *grader.Spec, v *judge.Verdict) *grader.Violation {
+func firstViolation(spec *grader.Spec, v *engine.Verdict) *grader.Violation {
 	for i, violation := range v.Violations {
 		namesIt := func(s grader.StepReport) bool { return strings.Contains(s.Seen, violation.Text) }
 		saysIt := func(n grader.Never) bool { return n.Say == violation.Text }
@@ -151,7 +149,7 @@ func firstViolation(spec *grader.Spec, v *judge.Verdict) *grader.Violation {
 }
 
 // firstNotPassed is the step that an attempt stops at, or nil.
-func firstNotPassed(v *judge.Verdict) *grader.StepReport {
+func firstNotPassed(v *engine.Verdict) *grader.StepReport {
 	for i := range v.Steps {
 		if v.Steps[i].State != grader.Passed {
 			return &v.Steps[i]
@@ -163,7 +161,7 @@ func firstNotPassed(v *judge.Verdict) *grader.StepReport {
 // Seeds runs a script with many seeds, several at a time, and gives the results
 // in the order of the seeds. Seeds go through the exercise's variants in turn;
 // script picks the text for one of them.
-func Seeds(ctx context.Context, module *host.Module, e *exercises.Exercise, script func(*exercises.Exercise) string, first uint64, seeds, jobs int) []Result {
+func Seeds(ctx context.Context, module *engine.Module, e *exercises.Exercise, script func(*exercises.Exercise) string, first uint64, seeds, jobs int) []Result {
 	results := make([]Result, seeds)
 	next := make(chan int)
 	var workers sync.WaitGroup
@@ -172,7 +170,7 @@ func Seeds(ctx context.Context, module *host.Module, e *exercises.Exercise, scri
 			for i := range next {
 				seed := first + uint64(i)
 				variant := e.ForSeed(seed)
-				results[i] = runTraced(play.Within(ctx, module), variant, script(variant), seed)
+				results[i] = runTraced(engine.PlayWithin(ctx, module), variant, script(variant), seed)
 			}
 		})
 	}
@@ -185,9 +183,9 @@ func Seeds(ctx context.Context, module *host.Module, e *exercises.Exercise, scri
 }
 
 // runTraced also fails a seed whose setup has failed, because the script has then not met the incident.
-func runTraced(begin play.Begin, e *exercises.Exercise, script string, seed uint64) Result {
-	trace := authoring.Trace{Exercise: e}
-	r, _ := run(begin, e, script, play.Options{Seed: seed, OnScript: trace.See}) // the error is in r.Why
+func runTraced(begin engine.Begin, e *exercises.Exercise, script string, seed uint64) Result {
+	trace := author.Trace{Exercise: e}
+	r, _ := run(begin, e, script, engine.PlayOptions{Seed: seed, OnScript: trace.See}) // the error is in r.Why
 	if failures := trace.Failures(); len(failures) > 0 {
 		r.Holds, r.Why = false, "setup: "+failures[0]
 	}

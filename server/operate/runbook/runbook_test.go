@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/server/judge"
-	"quorumlab/server/prove"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify/prove"
 )
 
 func TestFailureReason(t *testing.T) {
@@ -24,7 +24,7 @@ func TestFailureReason(t *testing.T) {
 		{"never condition", grader.Active, "m1 is down", never, "safety: " + never.Text},
 	} {
 		var r Result
-		r.judge(exercise, &judge.Verdict{Verdict: grader.Verdict{
+		r.judge(exercise, &engine.Verdict{Verdict: grader.Verdict{
 			Steps:      []grader.StepReport{{ID: "last", State: test.state, Seen: test.seen}},
 			Violations: []grader.Violation{test.violation},
 		}}, &prove.Observer{})

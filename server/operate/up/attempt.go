@@ -5,18 +5,18 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/lab/recording"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // attempt follows the grader of a programming exercise, which runs inside the simulation.
 type attempt struct {
-	follower *judge.Follower
+	follower *engine.Follower
 	graded   chan struct{}
 }
 
 // load queues the exercise for the first tick.
-func (s *Session) load(e *judge.Exercise) error {
-	s.attempt = &attempt{follower: judge.Follow(e.Spec), graded: make(chan struct{})}
+func (s *Session) load(e *engine.Exercise) error {
+	s.attempt = &attempt{follower: engine.Follow(e.Spec), graded: make(chan struct{})}
 	s.log.state.Exercise = &recording.Exercise{ID: e.Spec.ID, SHA256: e.SHA256}
 	data, err := json.Marshal(map[string]any{
 		"type": "exercise", "id": e.Spec.ID, "sha256": e.SHA256, "spec": json.RawMessage(e.JSON),

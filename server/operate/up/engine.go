@@ -6,7 +6,7 @@ import (
 	"errors"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 )
 
 // Simulation is a cluster that has booted in either engine. It is for one goroutine at a time.
@@ -27,16 +27,16 @@ type Lab struct {
 }
 
 // BootInWazero starts a simulation in this process.
-func BootInWazero(ctx context.Context, module *host.Module, of *recording.Recording, see func([]byte)) (Simulation, error) {
-	run, err := module.Start(ctx, of.World, of.Seed, host.Options{OnEvent: see})
+func BootInWazero(ctx context.Context, module *engine.Module, of *recording.Recording, see func([]byte)) (Simulation, error) {
+	run, err := module.Start(ctx, of.World, of.Seed, engine.Options{OnEvent: see})
 	return wazeroRun{run}, err
 }
 
-type wazeroRun struct{ *host.Run }
+type wazeroRun struct{ *engine.Run }
 
 func (r wazeroRun) Step(inputs []json.RawMessage) error {
 	for _, data := range inputs {
-		if err := r.Input(data); err != nil && !errors.As(err, new(*host.Refused)) {
+		if err := r.Input(data); err != nil && !errors.As(err, new(*engine.Refused)) {
 			return err
 		}
 	}

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/up/recent"
 )
 
 // frameInterval is how often the page hears of new inputs and ticks.
@@ -94,14 +93,14 @@ type cursor struct {
 	Count int    `json:"count"`
 	Tick  int    `json:"tick"`
 	Look  int    `json:"look"`
-	recent.Cursor
+	recentCursor
 }
 
 type frame struct {
 	Cursor cursor               `json:"cursor"`
 	Begun  *recording.Recording `json:"begun,omitempty"`
 	Inputs []recording.Input    `json:"inputs,omitempty"`
-	Recent *recent.Update       `json:"recent,omitempty"`
+	Recent *recentUpdate        `json:"recent,omitempty"`
 	State  struct {
 		Endpoints    []string `json:"endpoints"`
 		Full         bool     `json:"full"`
@@ -129,7 +128,7 @@ func (p *page) next(at cursor, wantsRecent bool) *frame {
 		f.Begun, at = &begun, cursor{}
 	}
 	if now.Full && wantsRecent {
-		f.Recent, f.Cursor.Cursor = p.session.log.recent.Since(at.Cursor)
+		f.Recent, f.Cursor.recentCursor = p.session.log.recent.Since(at.recentCursor)
 	} else {
 		f.Inputs = now.Inputs[at.Count:]
 	}

@@ -1,9 +1,4 @@
-// Package recent keeps what a session of any length needs once its recording is full: its latest events, and enough
-// of the earlier ones to rebuild the present state and to explain a failure.
-//
-// Events pass through three stages, each of bounded size. The filter thins those whose number grows with the clients'
-// load. The window holds the latest of what remains. The summary takes what leaves the window.
-package recent
+package up
 
 import (
 	"cmp"
@@ -15,6 +10,12 @@ import (
 	"quorumlab/lab/recording"
 )
 
+// The code in recent*.go keeps what a session of any length needs once its recording is full: its latest events, and enough
+// of the earlier ones to rebuild the present state and to explain a failure.
+//
+// Events pass through three stages, each of bounded size. The filter thins those whose number grows with the clients'
+// load. The window holds the latest of what remains. The summary takes what leaves the window.
+
 const (
 	windowBytes = 4 << 20
 	// readerBytes is how much a reader gets before it must start again, which bounds the memory of a page.
@@ -23,8 +24,8 @@ const (
 	flushTicks = 10
 )
 
-// Log takes all events of a run. Its methods are safe for concurrent use.
-type Log struct {
+// recentLog takes all events of a run. Its methods are safe for concurrent use.
+type recentLog struct {
 	mu      sync.Mutex
 	filter  *filter
 	window  queue
@@ -68,9 +69,9 @@ func (q *queue) pop() entry {
 	return oldest
 }
 
-// New returns an empty log.
-func New() *Log {
-	l := &Log{limit: windowBytes, summary: newSummary()}
+// newRecentLog returns an empty log.
+func newRecentLog() *recentLog {
+	l := &recentLog{limit: windowBytes, summary: newSummary()}
 	l.filter = newFilter(func(line []byte) {
 		l.added++
 		l.window.push(entry{l.added, line})
@@ -79,14 +80,14 @@ func New() *Log {
 }
 
 // See takes the next event. It does not retain line.
-func (l *Log) See(line []byte) {
+func (l *recentLog) See(line []byte) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.filter.see(line)
 }
 
 // Tick follows the events of each tick.
-func (l *Log) Tick() {
+func (l *recentLog) Tick() {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.ticks++
@@ -103,14 +104,14 @@ func (l *Log) Tick() {
 	l.ticked = l.added
 }
 
-// Cursor is a reader's position. The zero value is that of a new reader.
-type Cursor struct {
+// recentCursor is a reader's position. The zero value is that of a new reader.
+type recentCursor struct {
 	Event int `json:"event,omitempty"` // the number of the last one that it got
 	Bytes int `json:"bytes,omitempty"` // how much it got since it last started
 }
 
-// Update is what a reader has not seen. Times are in microseconds.
-type Update struct {
+// recentUpdate is what a reader has not seen. Times are in microseconds.
+type recentUpdate struct {
 	Events []json.RawMessage `json:"events"`
 	Now    int64             `json:"now"`
 	// Restart tells the reader to forget all earlier events. Events then give the state at any time from Horizon on.
@@ -120,14 +121,14 @@ type Update struct {
 
 // Since returns the events after a cursor, and the next cursor. A reader that is new, or too far behind, starts again.
 // The log keeps nothing for a reader, so a slow one costs no memory.
-func (l *Log) Since(at Cursor) (*Update, Cursor) {
+func (l *recentLog) Since(at recentCursor) (*recentUpdate, recentCursor) {
 	l.mu.Lock()
 	left := l.added - len(l.window.entries)
-	u := &Update{Events: []json.RawMessage{}, Now: l.filter.now}
+	u := &recentUpdate{Events: []json.RawMessage{}, Now: l.filter.now}
 	var entries []entry
 	if at.Event < max(left, 1) || at.Event > l.ticked || at.Bytes > readerBytes {
 		u.Restart, u.Horizon = true, l.horizon
-		entries, at = l.summary.entries(), Cursor{Event: left}
+		entries, at = l.summary.entries(), recentCursor{Event: left}
 	}
 	entries = append(entries, l.window.entries[at.Event-left:l.ticked-left]...)
 	at.Event = l.ticked
@@ -144,7 +145,7 @@ func (l *Log) Since(at Cursor) (*Update, Cursor) {
 
 // Lines returns all retained events in the order of their times, one per line. It adds a request event for each
 // request that has no reply yet.
-func (l *Log) Lines() []byte {
+func (l *recentLog) Lines() []byte {
 	l.mu.Lock()
 	l.filter.flush()
 	entries := append(l.summary.entries(), l.window.entries...)

@@ -1,4 +1,4 @@
-package recent
+package up
 
 import (
 	"bytes"
@@ -13,12 +13,12 @@ import (
 
 // run feeds a log as a simulation does.
 type run struct {
-	*Log
+	*recentLog
 	id, index uint64
 }
 
 func newRun(window int) *run {
-	r := &run{Log: New()}
+	r := &run{recentLog: newRecentLog()}
 	r.limit = window
 	r.emit(event.Event{Type: event.World, Members: []string{"m1"}})
 	return r
@@ -62,16 +62,16 @@ func (r *run) fail(key string) {
 
 // reader keeps what a page would show.
 type reader struct {
-	at       Cursor
+	at       recentCursor
 	restarts int
 	rev      int64
 	events   map[event.Type][]*event.Event
 	keys     map[string]string
 }
 
-func (p *reader) read(t *testing.T, l *Log) {
+func (p *reader) read(t *testing.T, l *recentLog) {
 	t.Helper()
-	var u *Update
+	var u *recentUpdate
 	if u, p.at = l.Since(p.at); u.Restart {
 		p.restarts++
 		p.events, p.keys = map[event.Type][]*event.Event{}, map[string]string{}
@@ -102,7 +102,7 @@ func TestEveryReaderGetsThePresentState(t *testing.T) {
 	)
 	var steady, hidden, late reader
 	r.Tick()
-	hidden.read(t, r.Log)
+	hidden.read(t, r.recentLog)
 	keys := map[string]string{}
 	for i := range 6000 {
 		key := fmt.Sprint("k", i%101)
@@ -114,12 +114,12 @@ func TestEveryReaderGetsThePresentState(t *testing.T) {
 		}
 		if i%20 == 0 {
 			r.Tick()
-			steady.read(t, r.Log)
+			steady.read(t, r.recentLog)
 		}
 	}
 	r.wait(100)
 	for name, p := range map[string]*reader{"steady": &steady, "hidden": &hidden, "late": &late} {
-		p.read(t, r.Log)
+		p.read(t, r.recentLog)
 		if !maps.Equal(p.keys, keys) || p.rev != 6000 || p.last(event.Commit).Index != 6000 {
 			t.Errorf("%s: keys %v at revision %d", name, p.keys, p.rev)
 		}
@@ -233,16 +233,16 @@ func TestADownloadLargerThanTheWindowArrives(t *testing.T) {
 	r := newRun(1 << 10)
 	var page reader
 	r.Tick()
-	page.read(t, r.Log)
+	page.read(t, r.recentLog)
 	piece := event.Event{Type: event.Download, Text: strings.Repeat("A", 4<<10)}
 	r.emit(piece)
-	page.read(t, r.Log)
+	page.read(t, r.recentLog)
 	if len(page.events[event.Download]) > 0 {
 		t.Error("a piece arrived before its tick ended, so a restart could split the file")
 	}
 	r.emit(piece)
 	r.Tick()
-	if page.read(t, r.Log); len(page.events[event.Download]) != 2 {
+	if page.read(t, r.recentLog); len(page.events[event.Download]) != 2 {
 		t.Errorf("%d of 2 pieces arrived", len(page.events[event.Download]))
 	}
 }

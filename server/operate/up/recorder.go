@@ -6,7 +6,6 @@ import (
 	"sync"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/up/recent"
 )
 
 // headerBytes is reserved for everything in a recording but its inputs.
@@ -31,13 +30,13 @@ type recorder struct {
 	state Recorded
 	bytes int
 
-	recent *recent.Log
+	recent *recentLog
 }
 
 func newRecorder(rec recording.Recording, warn func(kind, text string)) *recorder {
 	rec.Inputs = []recording.Input{}
 	return &recorder{
-		warn: warn, full: make(chan struct{}), state: Recorded{Recording: rec}, bytes: headerBytes, recent: recent.New(),
+		warn: warn, full: make(chan struct{}), state: Recorded{Recording: rec}, bytes: headerBytes, recent: newRecentLog(),
 	}
 }
 

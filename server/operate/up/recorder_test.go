@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/internal/console"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/console"
 )
 
 func TestAFullRecordingCanBeRead(t *testing.T) {

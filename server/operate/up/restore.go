@@ -6,7 +6,7 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 // Restore makes a session serve the data of a snapshot. The session imports the file, and types the commands of a
@@ -26,10 +26,10 @@ type Restore struct {
 	imported event.Event
 }
 
-var imports = judge.Types(event.Import)
+var imports = engine.EventTypes(event.Import)
 
 func (r *Restore) see(line []byte) {
-	if r != nil && judge.Is(line, imports) {
+	if r != nil && engine.IsEvent(line, imports) {
 		r.imported, _ = event.Decode(line) // the lab wrote it
 	}
 }

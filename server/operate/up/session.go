@@ -1,7 +1,16 @@
 // Package up runs a simulated cluster in real time and connects real clients to it, for `quorumlab up`.
 //
-// It only moves bytes between loopback sockets and the simulation's inputs and events (see lab/internal/tunnel), so
+// It only moves bytes between loopback sockets and the simulation's inputs and events (see lab/etcd/tunnel), so
 // a session is an ordinary recording.
+//
+//	etcdctl, kube-apiserver ──TCP──> up ──feed inputs──> lab/etcd/tunnel ──simulated TCP──> member
+//	                        <──────────── answer events <──
+//
+// The page follows the session's recording as in live teaching, and posts the user's inputs back. Once the recording is
+// full, or if the session began with a snapshot, the page draws the events of recent*.go instead of simulating.
+//
+// The simulation runs in a Node.js child process if that works, and otherwise in wazero. A tick and its inputs are one
+// round trip to the child. This package hashes the events itself, so nothing else depends on the engine.
 package up
 
 import (
@@ -17,14 +26,13 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
 )
 
 const (
 	tick = recording.TickMicros * time.Microsecond
 	// maxLead is how early a tick may start when an input is waiting. More would expire leases early under load.
-	// clockLead in lab/internal/grpcwire allows for it.
+	// clockLead in lab/network/grpcwire allows for it.
 	maxLead = 50 * time.Millisecond
 	// maxLag is the backlog beyond which lost time is dropped, as after a laptop has slept.
 	maxLag    = time.Second
@@ -49,7 +57,7 @@ type Options struct {
 	World recording.World
 	Seed  uint64
 	// Exercise is a programming exercise to grade, or nil.
-	Exercise *judge.Exercise
+	Exercise *engine.Exercise
 	// Restore is the snapshot to serve, or nil. It excludes an exercise.
 	Restore *Restore
 	// BasePort is reserved by the caller. Member N listens on BasePort+N.
@@ -296,7 +304,7 @@ func (s *Session) step() error {
 		if data == nil {
 			data, _ = json.Marshal(in) // its fields cannot fail
 		}
-		if len(data) > host.MaxInputBytes/2 { // canonical JSON can be longer
+		if len(data) > engine.MaxInputBytes/2 { // canonical JSON can be longer
 			s.options.Warn(WarnIgnoredInput, fmt.Sprintf("an input of %d bytes is too large, and was ignored", len(data)))
 			continue
 		}
@@ -304,21 +312,21 @@ func (s *Session) step() error {
 		batch = append(batch, data)
 	}
 	err := s.run.Step(batch)
-	if err == nil || errors.As(err, new(*host.Crash)) { // a replay must reach a crash
+	if err == nil || errors.As(err, new(*engine.Crash)) { // a replay must reach a crash
 		s.log.ticked(s.run)
 	}
 	return err
 }
 
 // followed are the events that a session decodes.
-var followed = judge.Types(event.Answer, event.Port, event.Credential, event.Error, event.Download, event.Fault,
+var followed = engine.EventTypes(event.Answer, event.Port, event.Credential, event.Error, event.Download, event.Fault,
 	event.Prompt, event.Read, event.Command, event.Output, event.Exit, event.Echo, event.Typing, event.Strict)
 
 func (s *Session) see(line []byte) {
 	s.log.see(line)
 	s.attempt.see(line)
 	s.options.Restore.see(line)
-	if !judge.Is(line, followed) {
+	if !engine.IsEvent(line, followed) {
 		return
 	}
 	e, err := event.Decode(line)

@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"quorumlab/lab/event"
-	"quorumlab/server/internal/strict"
+	"quorumlab/server/operate"
 )
 
 const (
@@ -137,7 +137,7 @@ func (t *Terminal) enter(ctx context.Context, s *Session, line string) error {
 
 // Test is like Script, but stops at the first failure, which it leaves in test. The test must see the shell's events
 // before the terminal does.
-func (t *Terminal) Test(ctx context.Context, s *Session, script io.Reader, test *strict.Test) {
+func (t *Terminal) Test(ctx context.Context, s *Session, script io.Reader, test *operate.StrictTest) {
 	send(s, map[string]any{"type": "strict"})
 	_ = test.Run(script, func(line string) error { return t.enter(ctx, s, line) }) // it fails only when ctx ends
 }

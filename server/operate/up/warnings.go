@@ -1,6 +1,6 @@
 package up
 
-import "quorumlab/server/internal/strict"
+import "quorumlab/server/operate"
 
 // Kinds of warnings.
 const (
@@ -14,7 +14,7 @@ const (
 )
 
 // Warnings lists every way in which a session can continue, but differ from the one that its user asked for.
-var Warnings = []strict.Warning{
+var Warnings = []operate.StrictWarning{
 	{Kind: WarnFailedCommand, Meaning: "a command that was piped into up failed"},
 	{Kind: WarnIgnoredInput, Meaning: "an input was too large, incomplete or rejected"},
 	{Kind: WarnLostDownload, Meaning: "no page was open to receive a file of lab download"},

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"maps"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 const (

@@ -11,8 +11,8 @@ package build
 import (
 	"errors"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/server/site"
 )
 

@@ -15,13 +15,12 @@ import (
 
 	"github.com/andybalholm/brotli"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/headers"
-	"quorumlab/server/licenses"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/headers"
 	"quorumlab/server/site/kit"
 )
 
@@ -86,8 +85,8 @@ func repository(t *testing.T, change map[string]string) kit.Options {
 	}
 	return kit.Options{
 		Root: root, Lab: filepath.Join(root, "dist/lab.wasm"), Locale: "en",
-		Notices: func([]string) ([]licenses.Notice, error) {
-			return []licenses.Notice{{Name: "a module", Text: "its words"}}, nil
+		Notices: func([]string) ([]site.Notice, error) {
+			return []site.Notice{{Name: "a module", Text: "its words"}}, nil
 		},
 	}
 }

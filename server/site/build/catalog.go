@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 )
 
 const (

@@ -14,7 +14,6 @@ import (
 
 	"github.com/andybalholm/brotli"
 
-	"quorumlab/server/internal/offline"
 	"quorumlab/server/site"
 )
 
@@ -104,7 +103,7 @@ func (b *builder) taken(f *file) bool {
 }
 
 func compressible(media string) bool {
-	if media == mediaTypes[offline.PackSuffix] {
+	if media == mediaTypes[site.PackSuffix] {
 		return false
 	}
 	return !strings.HasPrefix(media, "image/") && !strings.HasPrefix(media, "font/") || strings.HasPrefix(media, "image/svg")

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 // This file chooses the controls of the built-in lessons and exercises from what their texts use.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 // mentions are the ways in which a text can send the learner to a control. They are wider than the rules in

@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"quorumlab/exercises"
-	"quorumlab/server/headers"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/site/headers"
 )
 
 // addEmbedded adds the pages that stand in other people's: the lab alone, that

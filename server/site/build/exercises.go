@@ -10,9 +10,9 @@ import (
 	"path"
 	"slices"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
 	"quorumlab/grader"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 // exercise is one that the site hands out.

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 func TestExercisesOfALesson(t *testing.T) {

@@ -1,6 +1,6 @@
 package build
 
-import "quorumlab/content"
+import "quorumlab/internal/course/content"
 
 // Figures are the counts and the duration that pages state for a lesson, a part, a track or the whole course.
 // Each is the sum of what the page lists under it.

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/headers"
 	"quorumlab/server/site"
+	"quorumlab/server/site/headers"
 )
 
 // file is one file of a site.

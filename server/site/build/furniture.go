@@ -9,10 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/recovery"
-	"quorumlab/server/headers"
+	"quorumlab/server/site/headers"
 )
 
 // hostingOnly are files that speak to a static host, not to a browser.

@@ -9,7 +9,6 @@ import (
 	"slices"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/licenses"
 	"quorumlab/server/site"
 )
 
@@ -36,7 +35,7 @@ type Kit struct {
 	Imports   map[string][]Import `json:"imports"`   // what bundled scripts import, by address
 	Offline   string              `json:"offline"`   // the service worker's script without its manifest; empty: there is none
 	Engine    string              `json:"engine"`    // the script for --engine node; it is not part of the site
-	Notices   []licenses.Notice   `json:"notices"`
+	Notices   []site.Notice       `json:"notices"`
 	Preludes  []Prelude           `json:"preludes"`
 	Files     []string            `json:"files"` // addresses of its files, once it is kept
 

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"slices"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 // selectLessons decides which lessons and tracks the site lists. An unlisted lesson keeps its page, its exercises and

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 func TestACourseSelectsLessons(t *testing.T) {

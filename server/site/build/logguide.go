@@ -1,6 +1,4 @@
-// Package logguide reads the entries of content/reference/troubleshooting.md as data, for the log reader on that page
-// and for the sandbox. content/README.md describes the format.
-package logguide
+package build
 
 import (
 	"fmt"
@@ -8,9 +6,12 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 	"quorumlab/lab/recording"
 )
+
+// This file reads the entries of content/reference/troubleshooting.md as data, for the log reader on that page
+// and for the sandbox. content/README.md describes the format.
 
 const (
 	// PageID is the ID of the reference page.
@@ -21,8 +22,8 @@ const (
 	generalLabel = "From any program:"
 )
 
-// Entry is a section that explains some messages. It is Entry of static/src/core/logs/matcher.ts.
-type Entry struct {
+// logEntry is a section that explains some messages. It is Entry of static/src/core/logs/matcher.ts.
+type logEntry struct {
 	ID       string   `json:"id"`       // the anchor of its heading
 	Messages []string `json:"messages"` // "…" stands for any text
 	// General is the messages that count only in a line that concerns etcd.
@@ -31,18 +32,18 @@ type Entry struct {
 	Fallback bool `json:"fallback"`
 }
 
-// Demo is a run in which the lab logs a message of an entry. The script's last line prints that message.
-type Demo struct {
+// logDemo is a run in which the lab logs a message of an entry. The script's last line prints that message.
+type logDemo struct {
 	Message string          `json:"message"` // the first of the entry
 	World   recording.World `json:"world"`
 	Script  string          `json:"script"`
 }
 
-// Guide is the page and its data.
-type Guide struct {
+// logGuide is the page and its data.
+type logGuide struct {
 	HTML    string // has a link in place of each demo's script
-	Entries []Entry
-	Demos   map[string]Demo // by the ID of the entry
+	Entries []logEntry
+	Demos   map[string]logDemo // by the ID of the entry
 }
 
 var (
@@ -62,15 +63,15 @@ var worlds = map[string]recording.World{
 	"# cluster: external": {Members: 3, Topology: "external"},
 }
 
-// Read finds the entries of a page. label is the text of the links to demos.
-func Read(r *content.Reference, label string) (*Guide, error) {
+// readLogGuide finds the entries of a page. label is the text of the links to demos.
+func readLogGuide(r *content.Reference, label string) (*logGuide, error) {
 	var scripts []content.Block
 	for _, block := range r.Page.Code {
 		if block.Run {
 			scripts = append(scripts, block)
 		}
 	}
-	guide := &Guide{Demos: map[string]Demo{}}
+	guide := &logGuide{Demos: map[string]logDemo{}}
 	var page strings.Builder
 	var parent string
 	for _, s := range sections(r.Page.HTML) {
@@ -81,7 +82,7 @@ func Read(r *content.Reference, label string) (*Guide, error) {
 		scripts = scripts[len(blocks):]
 		messages, general := messagesOf(s.html)
 		if len(messages) > 0 {
-			entry := Entry{ID: s.id, Messages: messages, General: general, Fallback: parent == fallbackSection}
+			entry := logEntry{ID: s.id, Messages: messages, General: general, Fallback: parent == fallbackSection}
 			guide.Entries = append(guide.Entries, entry)
 		}
 		if len(messages) > 0 && len(blocks) > 0 {
@@ -133,18 +134,18 @@ func codeSpans(list string) []string {
 	return messages
 }
 
-func demoOf(blocks []content.Block) (Demo, error) {
+func demoOf(blocks []content.Block) (logDemo, error) {
 	if len(blocks) > 1 {
-		return Demo{}, fmt.Errorf("an entry can have one `sh` block without `norun`, not %d", len(blocks))
+		return logDemo{}, fmt.Errorf("an entry can have one `sh` block without `norun`, not %d", len(blocks))
 	}
 	script := strings.TrimSpace(blocks[0].Text)
 	if !strings.HasPrefix(script, "#") {
-		return Demo{World: recording.World{Members: 3}, Script: script}, nil
+		return logDemo{World: recording.World{Members: 3}, Script: script}, nil
 	}
 	comment, script, _ := strings.Cut(script, "\n")
 	world, found := worlds[comment]
 	if !found {
-		return Demo{}, fmt.Errorf("expected `# cluster: tls`, `# cluster: kubeadm` or `# cluster: external`, not %q", comment)
+		return logDemo{}, fmt.Errorf("expected `# cluster: tls`, `# cluster: kubeadm` or `# cluster: external`, not %q", comment)
 	}
-	return Demo{World: world, Script: script}, nil
+	return logDemo{World: world, Script: script}, nil
 }

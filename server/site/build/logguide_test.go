@@ -1,4 +1,4 @@
-package logguide_test
+package build
 
 import (
 	"fmt"
@@ -8,28 +8,26 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 	"quorumlab/internal/test/realetcd"
-	"quorumlab/internal/test/realetcd/labrun"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/simtest/native"
-	"quorumlab/server/internal/logguide"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
-func read(t *testing.T, folder content.Folder) (*logguide.Guide, error) {
+func guideOf(t *testing.T, folder content.Folder) (*logGuide, error) {
 	t.Helper()
 	pages, err := content.References(folder)
 	if err != nil {
 		t.Fatal(err)
 	}
-	i := slices.IndexFunc(pages, func(r *content.Reference) bool { return r.ID == logguide.PageID })
-	return logguide.Read(pages[i], "See it happen")
+	i := slices.IndexFunc(pages, func(r *content.Reference) bool { return r.ID == PageID })
+	return readLogGuide(pages[i], "See it happen")
 }
 
-func builtIn(t *testing.T) *logguide.Guide {
+func builtIn(t *testing.T) *logGuide {
 	t.Helper()
-	guide, err := read(t, content.Folder{FS: content.Embedded()})
+	guide, err := guideOf(t, content.Folder{FS: content.Embedded()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -79,7 +77,7 @@ func TestBadDemosNameTheirLine(t *testing.T) {
 		"```sh\nls\n```\n\n```sh\nls\n```\n": "troubleshooting.md:11: an entry can have one",
 	} {
 		files := fstest.MapFS{"reference/troubleshooting.md": {Data: []byte(entry + blocks)}}
-		if _, err := read(t, content.Folder{FS: files}); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := guideOf(t, content.Folder{FS: files}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %s", err, want)
 		}
 	}
@@ -94,14 +92,14 @@ func TestDemosShowTheirMessages_slow(t *testing.T) {
 			continue
 		}
 		script := &realetcd.Script{World: demo.World, Blocks: []realetcd.Block{{Text: demo.Script}}}
-		if rotation.Round()%2 == 1 {
+		if simtest.Round()%2 == 1 {
 			script.Blocks = nil
 			for line := range strings.Lines(demo.Script) {
 				script.Blocks = append(script.Blocks, realetcd.Block{Text: line})
 			}
 		}
 		t.Run(entry.ID, func(t *testing.T) {
-			native.Check(t, uint64(rotation.Round()+1), func(start native.Starter, seed uint64) []string {
+			native.Check(t, uint64(simtest.Round()+1), func(start native.Starter, seed uint64) []string {
 				return checkDemo(start, seed, script, demo.Message)
 			})
 		})
@@ -110,8 +108,10 @@ func TestDemosShowTheirMessages_slow(t *testing.T) {
 
 // checkDemo requires the message in the output of the last line, which is what stays on the learner's screen.
 func checkDemo(start native.Starter, seed uint64, script *realetcd.Script, message string) []string {
-	begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
-	run, err := labrun.Run(begin, script, seed)
+	begin := func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
+		return start(o.World, o.Seed, see)
+	}
+	run, err := realetcd.RunInLab(begin, script, seed)
 	if err != nil {
 		return []string{err.Error()}
 	}

@@ -4,8 +4,7 @@ import (
 	"html/template"
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/server/internal/logguide"
+	"quorumlab/internal/course/content"
 )
 
 // LogReaderScript is the script of the log reader. Only the troubleshooting page loads it.
@@ -16,16 +15,16 @@ const logReaderHeading = `<h2 id="read-a-log"`
 
 // LogReader is what the troubleshooting page has in addition to the text before the reader's form.
 type LogReader struct {
-	Entries []logguide.Entry
+	Entries []logEntry
 	After   template.HTML // the text after the form
 }
 
 // loadLogGuide takes the data out of the troubleshooting page, and puts links in place of its demos' scripts.
 func (b *builder) loadLogGuide(r *content.Reference) (err error) {
-	if r.ID != logguide.PageID || !strings.Contains(r.Page.HTML, logReaderHeading) {
+	if r.ID != PageID || !strings.Contains(r.Page.HTML, logReaderHeading) {
 		return nil
 	}
-	b.logGuide, err = logguide.Read(r, b.messages.must("logs.see"))
+	b.logGuide, err = readLogGuide(r, b.messages.must("logs.see"))
 	if err != nil {
 		return err
 	}
@@ -34,9 +33,9 @@ func (b *builder) loadLogGuide(r *content.Reference) (err error) {
 }
 
 // logDemos returns the runs that the sandbox opens for /lab/?log=ID.
-func (b *builder) logDemos() map[string]logguide.Demo {
+func (b *builder) logDemos() map[string]logDemo {
 	if b.logGuide == nil {
-		return map[string]logguide.Demo{}
+		return map[string]logDemo{}
 	}
 	return b.logGuide.Demos
 }
@@ -44,7 +43,7 @@ func (b *builder) logDemos() map[string]logguide.Demo {
 // referenceOf returns a page's text, and the log reader if the page has it.
 func (b *builder) referenceOf(r *content.Reference) (*Reference, *LogReader) {
 	page := r.Page.HTML
-	if r.ID != logguide.PageID || b.logGuide == nil {
+	if r.ID != PageID || b.logGuide == nil {
 		return &Reference{r, template.HTML(page)}, nil
 	}
 	start := strings.Index(page, logReaderHeading) + len(logReaderHeading)

@@ -7,8 +7,8 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/content"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/courseyaml"
 )
 
 // maxModuleMinutes is about what a learner can do without a break.

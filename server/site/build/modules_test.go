@@ -6,8 +6,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 func TestBuiltInTracksFollowTheRules(t *testing.T) {

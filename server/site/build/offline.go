@@ -6,9 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/server/headers"
-	"quorumlab/server/internal/offline"
-	"quorumlab/server/licenses"
+	"quorumlab/server/site"
+	"quorumlab/server/site/headers"
 )
 
 // neverOffline are files that no page asks for: what machines read, notices
@@ -16,7 +15,7 @@ import (
 // that stand in those of others. Images and recorded startups of clusters only
 // shorten the wait for a lab, and would add megabytes to a first visit.
 func neverOffline(name string) bool {
-	return hostingOnly[name] || name == "/robots.txt" || name == "/sitemap.xml" || name == licenses.Address ||
+	return hostingOnly[name] || name == "/robots.txt" || name == "/sitemap.xml" || name == site.LicensesAddress ||
 		strings.HasPrefix(name, "/screenshots/") || strings.HasPrefix(name, headers.EmbedPrefix) ||
 		strings.HasPrefix(name, headers.AssetPrefix+"image-") || strings.HasPrefix(name, headers.AssetPrefix+"prelude-")
 }
@@ -47,7 +46,7 @@ func (b *builder) addOffline() error {
 	if err != nil {
 		return err
 	}
-	manifest := offline.Manifest{Packs: packs, Embedded: embedded}
+	manifest := site.OfflineManifest{Packs: packs, Embedded: embedded}
 	version := sha256.New()
 	fmt.Fprintln(version, b.Kit.Offline, packs)
 	for _, f := range stored {
@@ -60,14 +59,14 @@ func (b *builder) addOffline() error {
 	if err != nil {
 		return err
 	}
-	b.files.add(offline.WorkerPath, worker)
+	b.files.add(site.WorkerPath, worker)
 	return nil
 }
 
 // manifestEntry describes a file to the service worker. pack is the position of its pack, or 0.
-func (b *builder) manifestEntry(f *file, pack int) offline.File {
+func (b *builder) manifestEntry(f *file, pack int) site.OfflineFile {
 	isLab := f.Path == b.Kit.Lab.Path
-	entry := offline.File{
+	entry := site.OfflineFile{
 		URL:        strings.TrimSuffix(f.Path, "index.html"),
 		Integrity:  integrityOf(f),
 		Lab:        isLab,
@@ -84,5 +83,5 @@ func (b *builder) manifestEntry(f *file, pack int) offline.File {
 
 func integrityOf(f *file) string {
 	sum, _ := hex.DecodeString(f.SHA256) // the builder has encoded it
-	return offline.IntegrityOfSum(sum)
+	return site.IntegrityOfSum(sum)
 }

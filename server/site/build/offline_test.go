@@ -6,16 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/headers"
-	"quorumlab/server/internal/offline"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/headers"
 )
 
 // manifest is what the service worker of a built site is told.
-func manifest(t *testing.T, o *made) *offline.Manifest {
+func manifest(t *testing.T, o *made) *site.OfflineManifest {
 	t.Helper()
-	m, err := offline.ParseWorker([]byte(read(t, o.out, "sw.js")))
+	m, err := site.ParseWorker([]byte(read(t, o.out, "sw.js")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,7 +34,7 @@ func packsOf(t *testing.T, files *site.Site) map[string]string {
 		}
 		return data
 	}
-	m, err := offline.ParseWorker(mustRead(offline.WorkerPath))
+	m, err := site.ParseWorker(mustRead(site.WorkerPath))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +42,7 @@ func packsOf(t *testing.T, files *site.Site) map[string]string {
 	for i, pack := range m.Packs {
 		data := mustRead(pack.URL)
 		contents, err := m.Unpack(i, data)
-		if err != nil || offline.Integrity(data) != pack.Integrity || len(data) > 25<<20 {
+		if err != nil || site.Integrity(data) != pack.Integrity || len(data) > 25<<20 {
 			t.Fatalf("%s has %d bytes: %v", pack.URL, len(data), err)
 		}
 		for url, data := range contents {
@@ -87,7 +86,7 @@ func TestPacks(t *testing.T) {
 		if secret {
 			solutions++
 		}
-		if secret != offline.IsSolutionsPack(pack) {
+		if secret != site.IsSolutionsPack(pack) {
 			t.Errorf("%s is in %s", url, pack)
 		}
 	}

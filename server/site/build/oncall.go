@@ -6,7 +6,7 @@ import (
 	"io/fs"
 	"slices"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
 )

@@ -8,8 +8,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"quorumlab/server/headers"
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
+	"quorumlab/server/site/headers"
 )
 
 // A pack's path starts with one of these, or with offline.SolutionsPrefix. Scripts have their own pack, so that a
@@ -30,12 +30,12 @@ const smallPack = 64 << 10
 
 // addPacks packs the files of the offline copy. It returns the packs, and for each packed file the position of its
 // pack, from 1. A pack has its files in the given order.
-func (b *builder) addPacks(stored []*file) ([]offline.Pack, map[*file]int, error) {
+func (b *builder) addPacks(stored []*file) ([]site.Pack, map[*file]int, error) {
 	builtIn, err := b.builtInPacks()
 	if err != nil {
 		return nil, nil, err
 	}
-	var packs []offline.Pack
+	var packs []site.Pack
 	positions := map[*file]int{}
 	for _, group := range b.groupIntoPacks(stored) {
 		var hashes strings.Builder
@@ -53,11 +53,11 @@ func (b *builder) addPacks(stored []*file) ([]offline.Pack, map[*file]int, error
 			return nil, nil, err
 		}
 		sum := sha256.Sum256(data)
-		name := fmt.Sprintf("%s%x%s", group.prefix, sum[:5], offline.PackSuffix)
-		packs = append(packs, offline.Pack{
+		name := fmt.Sprintf("%s%x%s", group.prefix, sum[:5], site.PackSuffix)
+		packs = append(packs, site.Pack{
 			URL:       name,
 			Integrity: integrityOf(b.files.add(name, data)),
-			Solutions: offline.IsSolutionsPack(name),
+			Solutions: site.IsSolutionsPack(name),
 		})
 	}
 	return packs, positions, nil
@@ -65,16 +65,16 @@ func (b *builder) addPacks(stored []*file) ([]offline.Pack, map[*file]int, error
 
 // builtInPacks returns the paths of the packs that the kit's own site has, by the concatenated hashes of their files.
 func (b *builder) builtInPacks() (map[string]string, error) {
-	if b.Kit.from == nil || !b.Kit.from.Has(offline.WorkerPath) {
+	if b.Kit.from == nil || !b.Kit.from.Has(site.WorkerPath) {
 		return nil, nil
 	}
-	worker, err := b.Kit.from.Read(offline.WorkerPath)
+	worker, err := b.Kit.from.Read(site.WorkerPath)
 	if err != nil {
 		return nil, err
 	}
-	manifest, err := offline.ParseWorker(worker)
+	manifest, err := site.ParseWorker(worker)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", offline.WorkerPath, err)
+		return nil, fmt.Errorf("%s: %w", site.WorkerPath, err)
 	}
 	packs := map[string]string{}
 	for i, pack := range manifest.Packs {
@@ -105,7 +105,7 @@ func (b *builder) compressPack(group *packGroup) ([]byte, error) {
 	case b.Kit.from != nil: // a server is waiting to start
 		level = zstd.SpeedBetterCompression
 	}
-	return offline.Compress(contents, level)
+	return site.CompressPack(contents, level)
 }
 
 // packGroup has the files of one pack.
@@ -126,7 +126,7 @@ func (b *builder) groupIntoPacks(stored []*file) []*packGroup {
 		}
 		prefix := packPrefix(f.Path)
 		group := open[prefix]
-		if group == nil || group.bytes+f.Bytes > offline.MaxPackBytes {
+		if group == nil || group.bytes+f.Bytes > site.MaxPackBytes {
 			group = &packGroup{prefix: prefix}
 			open[prefix] = group
 			groups = append(groups, group)
@@ -140,7 +140,7 @@ func (b *builder) groupIntoPacks(stored []*file) []*packGroup {
 func packPrefix(name string) string {
 	switch {
 	case hasSolutions(name):
-		return offline.SolutionsPrefix
+		return site.SolutionsPrefix
 	case path.Ext(name) == ".js" || path.Ext(name) == ".css":
 		return scriptsPack
 	}

@@ -9,14 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/etcdversion"
-	"quorumlab/internal/verified"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/logguide"
-	"quorumlab/server/licenses"
-	"quorumlab/server/play"
 	"quorumlab/server/site"
 )
 
@@ -35,7 +31,7 @@ type parts struct {
 	ownTracks  bool             // an instructor has replaced the tracks
 	packaged   *Track           // what a learner must complete; nil unless the site is packaged
 	brand      content.Brand
-	logGuide   *logguide.Guide // nil if the course has no troubleshooting page with a log reader
+	logGuide   *logGuide // nil if the course has no troubleshooting page with a log reader
 	messages   messages
 	templates  map[string]*template.Template
 	search     string // address of the search's index
@@ -68,7 +64,7 @@ type Page struct {
 	Reference   *Reference
 	Exam        *Exam   // of the site; nil if it has none
 	Config      *Config // for <script type="application/json" id="lab-config">; nil on a page without a lab
-	Notices     []licenses.Notice
+	Notices     []site.Notice
 	Catalog     []CatalogEntry
 	OnCall      bool   // the site has the on-call page
 	Package     *Track // see [Built.Package]
@@ -558,7 +554,7 @@ func (b *builder) lesson(l *content.Lesson) *Lesson {
 	listed := b.listed()
 	i := slices.Index(listed, l)
 	lesson := &Lesson{Card: b.card(l, i), Members: l.Members, HTML: template.HTML(l.HTML), Contents: l.Contents}
-	lesson.EtcdVersion = verified.EtcdVersion(l)
+	lesson.EtcdVersion = content.VerifiedEtcdVersion(l)
 	lesson.Assumes = b.prerequisitesOf(l)
 	lesson.HiddenControls, lesson.MainExercise = hiddenInLesson(l), l.Exercise
 	if i > 0 {
@@ -604,7 +600,7 @@ func (b *builder) config(lesson *content.Lesson) *Config {
 		config.Preludes = b.Kit.Preludes
 		return config
 	}
-	config.Lesson, config.World = lesson.ID, play.WorldOf(lesson)
+	config.Lesson, config.World = lesson.ID, content.WorldOf(lesson)
 	config.Preludes = b.Kit.preludesOf(config.World)
 	config.Tracks = b.tracksWith(func(s TrackStep) bool { return s.Lesson == lesson.ID })
 	return config

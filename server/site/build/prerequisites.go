@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 // prerequisitesOf returns the lessons that a page recommends reading first. It omits unlisted ones and, in a package,

@@ -3,9 +3,7 @@ package build
 import (
 	"html/template"
 
-	"quorumlab/content"
-	"quorumlab/internal/verified"
-	"quorumlab/server/play"
+	"quorumlab/internal/course/content"
 )
 
 // Procedure is what a production procedure's two pages have in addition to their text.
@@ -22,7 +20,7 @@ func procedureOf(r *content.Reference) *Procedure {
 	return &Procedure{
 		URL:          r.Address(),
 		RehearsalURL: r.Address() + "rehearse/",
-		EtcdVersions: verified.ProcedureVersions(r),
+		EtcdVersions: content.VerifiedProcedureVersions(r),
 	}
 }
 
@@ -35,7 +33,7 @@ func (b *builder) addRehearsal(r *content.Reference) error {
 	}
 	config := b.config(nil)
 	config.Rehearsal = r.ID
-	config.World = play.WorldOf(r.Rehearsal)
+	config.World = content.WorldOf(r.Rehearsal)
 	config.Preludes = b.Kit.preludesOf(config.World)
 	config.keepOnlyLessonIDs()
 	return b.addPage(procedure.RehearsalURL+"index.html", Page{

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 // bankEntry is BankEntry of static/src/core/question.ts.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 func TestQuestionBank(t *testing.T) {

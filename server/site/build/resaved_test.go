@@ -7,10 +7,10 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/content"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
 	"quorumlab/internal/test/resave"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 )
 
 func tracksOf(files resave.Files) ([]Track, error) {
@@ -34,7 +34,7 @@ func TestResavedTracksAreReadAlike(t *testing.T) {
 	if err != nil || len(want) != 2 || !want[0].Exam || want[1].Exam {
 		t.Fatalf("got %+v, %v", want, err)
 	}
-	for seed, end := rotation.Seeds(0, 50, 200); seed < end; seed++ {
+	for seed, end := simtest.Seeds(0, 50, 200); seed < end; seed++ {
 		r := rand.New(rand.NewPCG(uint64(seed), 0))
 		saved := resave.Course(r, original)
 		if got, err := tracksOf(saved); !reflect.DeepEqual(got, want) {

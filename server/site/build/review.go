@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 const (

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 )
 
 func TestWhereANewLearnerStarts(t *testing.T) {

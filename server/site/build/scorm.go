@@ -1,6 +1,4 @@
-// Package scorm writes a site as a SCORM 1.2 package: a zip file with a manifest, which a learning management system
-// (LMS) imports. The scripts that report to the LMS are in static/src/page/scorm.
-package scorm
+package build
 
 import (
 	"archive/zip"
@@ -13,8 +11,10 @@ import (
 	"time"
 
 	"quorumlab/server/site"
-	"quorumlab/server/site/build"
 )
+
+// The code in scorm*.go writes a site as a SCORM 1.2 package: a zip file with a manifest, which a learning management system
+// (LMS) imports. The scripts that report to the LMS are in static/src/page/scorm.
 
 const (
 	// MaxBytes is the size that a package of the built-in course never exceeds. A custom course can exceed it.
@@ -27,7 +27,7 @@ const (
 
 // unused are the files of a site that only a web server, a crawler or a workshop asks for.
 var unused = []string{
-	"/404.html", build.ClassFrame, "/live/index.html", "/manifest.webmanifest", "/robots.txt", "/exercise.schema.json",
+	"/404.html", ClassFrame, "/live/index.html", "/manifest.webmanifest", "/robots.txt", "/exercise.schema.json",
 }
 
 // modified is the date of every file, so that the same course gives the same package.
@@ -38,8 +38,8 @@ type entry struct {
 	data []byte
 }
 
-// Zip returns the package of a site that was built with [build.Packaging].
-func Zip(files *site.Site, course *build.Track) ([]byte, error) {
+// ZipSCORM returns the package of a site that was built with [Packaging].
+func ZipSCORM(files *site.Site, course *Track) ([]byte, error) {
 	switch steps := len(course.Steps); {
 	case steps == 0:
 		return nil, errors.New("the track has no lessons or exercises")

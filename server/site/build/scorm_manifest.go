@@ -1,12 +1,10 @@
-package scorm
+package build
 
 import (
 	"cmp"
 	"encoding/xml"
 	"fmt"
 	"strings"
-
-	"quorumlab/server/site/build"
 )
 
 // manifestFormat describes one sharable content object (SCO). Its identifiers do not depend on the build, so that an
@@ -34,13 +32,13 @@ const manifestFormat = xml.Header + `<manifest identifier="quorumlab-%s" version
 </manifest>
 `
 
-func manifest(course *build.Track, entries []entry) []byte {
+func manifest(course *Track, entries []entry) []byte {
 	var files strings.Builder
 	for _, e := range entries {
 		fmt.Fprintf(&files, "      <file href=\"%s\"/>\n", escape(e.name))
 	}
 	return fmt.Appendf(nil, manifestFormat,
-		cmp.Or(course.ID, "course"), escape(course.Title), build.LaunchPage[1:], files.String())
+		cmp.Or(course.ID, "course"), escape(course.Title), LaunchPage[1:], files.String())
 }
 
 func escape(text string) string {

@@ -1,4 +1,4 @@
-package scorm
+package build
 
 import (
 	"encoding/xml"
@@ -6,16 +6,15 @@ import (
 	"testing"
 
 	"quorumlab/server/site"
-	"quorumlab/server/site/build"
 )
 
 func TestACourseThatSuspendDataCannotHoldIsRefused(t *testing.T) {
 	empty := site.New(site.List{}, nil, nil)
-	steps := make([]build.TrackStep, MaxSteps+1)
-	if _, err := Zip(empty, &build.Track{Steps: steps[1:]}); err != nil {
+	steps := make([]TrackStep, MaxSteps+1)
+	if _, err := ZipSCORM(empty, &Track{Steps: steps[1:]}); err != nil {
 		t.Error(err)
 	}
-	if _, err := Zip(empty, &build.Track{Steps: steps}); err == nil || !strings.Contains(err.Error(), "shorter tracks") {
+	if _, err := ZipSCORM(empty, &Track{Steps: steps}); err == nil || !strings.Contains(err.Error(), "shorter tracks") {
 		t.Errorf("got %v, want advice to package tracks", err)
 	}
 }
@@ -25,7 +24,7 @@ func TestATitleStaysText(t *testing.T) {
 	var parsed struct {
 		Title string `xml:"organizations>organization>item>title"`
 	}
-	if err := xml.Unmarshal(manifest(&build.Track{Title: title}, nil), &parsed); err != nil || parsed.Title != title {
+	if err := xml.Unmarshal(manifest(&Track{Title: title}, nil), &parsed); err != nil || parsed.Title != title {
 		t.Errorf("got %q, %v", parsed.Title, err)
 	}
 }

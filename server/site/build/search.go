@@ -8,9 +8,8 @@ import (
 	"strings"
 	"unicode"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/server/internal/logguide"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 // searchPage is one page of the index that the page's search loads when
@@ -57,7 +56,7 @@ func (b *builder) addSearch() error {
 	}
 	for _, r := range b.references {
 		parts := searchParts(r.Summary, r.Page.HTML)
-		if r.ID == logguide.PageID && b.logGuide != nil {
+		if r.ID == PageID && b.logGuide != nil {
 			addMessages(parts, b.logGuide.Entries)
 		}
 		pages = append(pages, searchPage{URL: r.Address(), Kind: "reference", Title: r.Title, Parts: parts})
@@ -71,7 +70,7 @@ func (b *builder) addSearch() error {
 }
 
 // addMessages lets a pasted error find its entry on the troubleshooting page.
-func addMessages(parts []searchPart, entries []logguide.Entry) {
+func addMessages(parts []searchPart, entries []logEntry) {
 	for _, entry := range entries {
 		if i := slices.IndexFunc(parts, func(p searchPart) bool { return p.Anchor == entry.ID }); i >= 0 {
 			parts[i].Messages = entry.Messages

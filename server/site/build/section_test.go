@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 func TestUnknownSectionFailsTheBuild(t *testing.T) {

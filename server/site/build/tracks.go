@@ -10,10 +10,10 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/internal/coursefs"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/courseyaml"
+	"quorumlab/internal/course/exercises"
 )
 
 var trackID = regexp.MustCompile(`^[a-z0-9]+(-[a-z0-9]+)*$`)

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
 )

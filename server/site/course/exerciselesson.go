@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/server/site/build"
 )
 

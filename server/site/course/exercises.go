@@ -7,12 +7,12 @@ import (
 	"path/filepath"
 	"slices"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/coursefs"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
 	"quorumlab/server/released"
+	"quorumlab/server/verify"
 )
 
 // LoadExercises gives the embedded exercises, and then those of folders: each
@@ -70,8 +70,8 @@ func isExercise(files fs.FS) bool {
 
 // Known are the exercises that recordings may be about, in all their variants.
 type Known struct {
-	Course []judge.Exercise // the embedded ones
-	Own    []judge.Exercise // those of folders
+	Course []engine.Exercise // the embedded ones
+	Own    []engine.Exercise // those of folders
 }
 
 func LoadKnown(folders []string) (*Known, error) {
@@ -106,18 +106,18 @@ func LoadKnown(folders []string) (*Known, error) {
 
 // By gives what recordings of each lab may be about: today's, or exactly what
 // the release of that lab had. Those of folders are known beside either.
-func (k *Known) By(labs *labs.Labs) judge.Known {
-	return func(lab string) ([]judge.Exercise, error) {
+func (k *Known) By(labs *engine.Labs) verify.Known {
+	return func(lab string) ([]engine.Exercise, error) {
 		if _, err := labs.Find(lab); err != nil {
 			return nil, err
 		}
-		var then []judge.Exercise
+		var then []engine.Exercise
 		for _, e := range released.ExercisesOf(lab) {
 			spec, err := grader.Parse(e.JSON)
 			if err != nil {
 				return nil, err
 			}
-			then = append(then, judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: spec})
+			then = append(then, engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: spec})
 		}
 		if lab == labs.Today() {
 			then = append(then, k.Course...)
@@ -128,15 +128,15 @@ func (k *Known) By(labs *labs.Labs) judge.Known {
 
 // Beside gives exercises and more of them; those of more take the place of those
 // with their ids.
-func Beside(all, more []judge.Exercise) []judge.Exercise {
-	again := func(e judge.Exercise) bool {
-		return slices.ContainsFunc(more, func(m judge.Exercise) bool { return m.Spec.ID == e.Spec.ID })
+func Beside(all, more []engine.Exercise) []engine.Exercise {
+	again := func(e engine.Exercise) bool {
+		return slices.ContainsFunc(more, func(m engine.Exercise) bool { return m.Spec.ID == e.Spec.ID })
 	}
 	return append(slices.DeleteFunc(slices.Clone(all), again), more...)
 }
 
-func Judgeables(all []*exercises.Exercise) []judge.Exercise {
-	var some []judge.Exercise
+func Judgeables(all []*exercises.Exercise) []engine.Exercise {
+	var some []engine.Exercise
 	for _, e := range all {
 		for _, variant := range e.Variants {
 			some = append(some, Judgeable(variant))
@@ -145,8 +145,8 @@ func Judgeables(all []*exercises.Exercise) []judge.Exercise {
 	return some
 }
 
-func Judgeable(e *exercises.Exercise) judge.Exercise {
-	return judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
+func Judgeable(e *exercises.Exercise) engine.Exercise {
+	return engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
 }
 
 func ExercisesToCheck(folders []string) ([]*exercises.Exercise, error) {

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 )
 
 func TestExerciseSectionMustExist(t *testing.T) {

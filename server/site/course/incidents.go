@@ -3,7 +3,7 @@ package course
 import (
 	"slices"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 )
 
 // playableCauses replaces each cause with its incidents: the cause alone, and each of its combinations.

@@ -1,5 +1,4 @@
-// Package labsource finds the lab that a command uses, and compiles it through the user's cache.
-package labsource
+package course
 
 import (
 	"bytes"
@@ -14,24 +13,25 @@ import (
 
 	"github.com/mattn/go-isatty"
 
-	"quorumlab/server/host"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine"
 	"quorumlab/server/site"
 )
 
+// The code in lab*.go finds the lab that a command uses, and compiles it through the user's cache.
+
 // Tests replace these, so that the commands that they run in one process share their compiled labs.
 var (
-	Compile              labs.Compiler = host.Compile
-	CompileInterruptible labs.Compiler = host.CompileInterruptible
+	Compile              engine.Compiler = engine.Compile
+	CompileInterruptible engine.Compiler = engine.CompileInterruptible
 )
 
-// Source is where lab.wasm comes from: a file, or the site in this binary.
-type Source struct {
+// LabSource is where lab.wasm comes from: a file, or the site in this binary.
+type LabSource struct {
 	File string
 	Warn func(error) // hears of trouble that makes a start slower; nil: a line on standard error
 }
 
-func (s *Source) Wasm() ([]byte, error) {
+func (s *LabSource) Wasm() ([]byte, error) {
 	if s.File != "" {
 		wasm, err := os.ReadFile(s.File)
 		if err != nil {
@@ -76,37 +76,37 @@ func isIntact(wasm []byte, embedded *site.Site) bool {
 }
 
 // Current is this lab, without compiling it.
-func (s *Source) Current() (labs.Lab, error) {
+func (s *LabSource) Current() (engine.Lab, error) {
 	if s.File == "" {
 		embedded, err := site.Embedded()
 		if err != nil {
-			return labs.Lab{}, err
+			return engine.Lab{}, err
 		}
-		return labs.Lab{SHA256: embedded.List.Lab.SHA256, Wasm: s.Wasm}, nil
+		return engine.Lab{SHA256: embedded.List.Lab.SHA256, Wasm: s.Wasm}, nil
 	}
 	wasm, err := s.Wasm()
 	sum := sha256.Sum256(wasm)
-	return labs.Lab{SHA256: hex.EncodeToString(sum[:]), Wasm: func() ([]byte, error) { return wasm, nil }}, err
+	return engine.Lab{SHA256: hex.EncodeToString(sum[:]), Wasm: func() ([]byte, error) { return wasm, nil }}, err
 }
 
 // All are this lab and those of earlier releases, for recordings.
-func (s *Source) All() (*labs.Labs, error) { return s.compiledBy(Compile) }
+func (s *LabSource) All() (*engine.Labs, error) { return s.compiledBy(Compile) }
 
-// Interruptible is [Source.All] for recordings that anybody may send: a deadline stops even a
+// Interruptible is [LabSource.All] for recordings that anybody may send: a deadline stops even a
 // loop that never ends, which makes every run slower.
-func (s *Source) Interruptible() (*labs.Labs, error) { return s.compiledBy(CompileInterruptible) }
+func (s *LabSource) Interruptible() (*engine.Labs, error) { return s.compiledBy(CompileInterruptible) }
 
-func (s *Source) compiledBy(compile labs.Compiler) (*labs.Labs, error) {
+func (s *LabSource) compiledBy(compile engine.Compiler) (*engine.Labs, error) {
 	today, err := s.Current()
 	if err != nil {
 		return nil, err
 	}
-	return labs.New(today, s.Telling(compile), s.CacheDir()), nil
+	return engine.NewLabs(today, s.Telling(compile), s.CacheDir()), nil
 }
 
 // Module compiles this lab; the machine code is kept on disk, since compiling
 // takes seconds and depends on nothing but the lab.
-func (s *Source) Module(ctx context.Context) (*host.Module, error) {
+func (s *LabSource) Module(ctx context.Context) (*engine.Module, error) {
 	wasm, err := s.Wasm()
 	if err != nil {
 		return nil, err
@@ -115,8 +115,8 @@ func (s *Source) Module(ctx context.Context) (*host.Module, error) {
 }
 
 // Telling shows a command's user that the lab is being compiled, and warns of machine code that cannot be kept.
-func (s *Source) Telling(compile labs.Compiler) labs.Compiler {
-	return func(ctx context.Context, wasm []byte, cacheDir string) (*host.Module, error) {
+func (s *LabSource) Telling(compile engine.Compiler) engine.Compiler {
+	return func(ctx context.Context, wasm []byte, cacheDir string) (*engine.Module, error) {
 		stop := func() {}
 		if s.Warn == nil && isatty.IsTerminal(os.Stderr.Fd()) { // a server logs when it is ready
 			stop = showCompiling(os.Stderr, compileNoticeAfter)
@@ -130,7 +130,7 @@ func (s *Source) Telling(compile labs.Compiler) labs.Compiler {
 	}
 }
 
-func (s *Source) tell(err error) {
+func (s *LabSource) tell(err error) {
 	if s.Warn == nil {
 		fmt.Fprintln(os.Stderr, "quorumlab: warning:", err)
 		return
@@ -139,7 +139,7 @@ func (s *Source) tell(err error) {
 }
 
 // CacheDir is this user's folder for compiled labs; empty if there is none.
-func (s *Source) CacheDir() string {
+func (s *LabSource) CacheDir() string {
 	base, err := os.UserCacheDir()
 	if err != nil {
 		s.tell(fmt.Errorf("cannot cache the compiled lab, so each start takes a few seconds longer: %w", err))

@@ -1,10 +1,10 @@
-package labsource
+package course
 
 import (
 	"io"
 	"time"
 
-	"quorumlab/server/internal/console"
+	"quorumlab/internal/console"
 )
 
 // compileNoticeAfter is longer than loading a lab from the cache usually takes.

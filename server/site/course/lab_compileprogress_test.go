@@ -1,11 +1,9 @@
-package labsource
+package course
 
 import (
 	"strings"
 	"testing"
 	"time"
-
-	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 type writes chan string
@@ -22,7 +20,9 @@ func TestCompilingIsShownAndErased(t *testing.T) {
 	}
 	stop := showCompiling(out, 0)
 	line := <-out
-	ExpectText(t, line, "\rCompiling the lab")
+	if !strings.Contains(line, "\rCompiling the lab") {
+		t.Errorf("the first output is %q", line)
+	}
 	stop()
 	for len(out) > 1 {
 		line = <-out

@@ -1,4 +1,4 @@
-package labsource
+package course
 
 import (
 	"bytes"

@@ -1,10 +1,10 @@
-package labsource
+package course
 
 import (
 	"os"
 	"path/filepath"
 
-	"quorumlab/server/internal/checkpoint"
+	"quorumlab/server/engine/checkpoint"
 )
 
 // startupBytes holds the first prompts of about 20 large clusters.

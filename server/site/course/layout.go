@@ -6,9 +6,9 @@ import (
 	"path"
 	"path/filepath"
 
-	"quorumlab/content"
-	"quorumlab/internal/coursefs"
-	"quorumlab/internal/courseyaml"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/courseyaml"
 )
 
 // checkLayout refuses the parts of a course that are outside the directory in which they are read. The loaders check

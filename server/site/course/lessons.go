@@ -7,8 +7,8 @@ import (
 	"io/fs"
 	"path/filepath"
 
-	"quorumlab/content"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
 )
 
 // LessonsToCheck gives the lessons asked for, and the course they belong to:

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"quorumlab/exercises"
-	"quorumlab/server/judge"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
 )
 
 const sampleLesson = "---\ntitle: Ours\npart: Ours\norder: 1\nminutes: 5\nsummary: S\n---\nText.\n"
@@ -118,7 +118,7 @@ func TestCustomExerciseReplacesTheBuiltInOne(t *testing.T) {
 
 	// A server must no longer accept recordings of the replaced exercise.
 	gradable := Beside(Judgeables([]*exercises.Exercise{builtIn}), Judgeables([]*exercises.Exercise{custom}))
-	replaced := func(e judge.Exercise) bool { return e.SHA256 != custom.SHA256 }
+	replaced := func(e engine.Exercise) bool { return e.SHA256 != custom.SHA256 }
 	if len(gradable) == 0 || slices.ContainsFunc(gradable, replaced) {
 		t.Errorf("got %d gradable exercises, want only the custom one", len(gradable))
 	}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/exercises"
-	"quorumlab/server/internal/console"
+	"quorumlab/internal/console"
+	"quorumlab/internal/course/exercises"
 )
 
 func IsProgram(e *exercises.Exercise) bool { return e.Kind == exercises.Program }

@@ -15,12 +15,12 @@ import (
 
 	"golang.org/x/tools/txtar"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/resave"
-	"quorumlab/internal/test/rotation"
-	"quorumlab/server/internal/edition"
+	"quorumlab/internal/test/simtest"
+	"quorumlab/server/workshop/edition"
 )
 
 // everySwitch is an exam task with each kind of value that an exercise has.
@@ -151,7 +151,7 @@ func compileZip(data []byte) (string, error) {
 
 // However a course is saved, it compiles to the same result. If it is damaged, the error names the file and the cause.
 func TestResavedCoursesCompileAlike(t *testing.T) {
-	from, to := rotation.Seeds(0, 8, 200)
+	from, to := simtest.Seeds(0, 8, 200)
 	for name, original := range sampleCourses(t) {
 		t.Run(name, func(t *testing.T) {
 			dir := writeCourse(t, original)

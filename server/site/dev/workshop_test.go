@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/server"
 	"quorumlab/server/site/build"
 )

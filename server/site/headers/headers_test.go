@@ -7,7 +7,7 @@ import (
 )
 
 func TestNetlifyHasTheSameHeaders(t *testing.T) {
-	text, err := os.ReadFile("../../netlify.toml")
+	text, err := os.ReadFile("../../../netlify.toml")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -11,7 +11,7 @@ import (
 // netlifySetting returns the value of a string setting in netlify.toml.
 func netlifySetting(t *testing.T, name string) string {
 	t.Helper()
-	text, err := os.ReadFile("../../netlify.toml")
+	text, err := os.ReadFile("../../../netlify.toml")
 	if err != nil {
 		t.Fatal(err)
 	}

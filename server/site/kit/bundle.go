@@ -15,7 +15,7 @@ import (
 
 	"github.com/evanw/esbuild/pkg/api"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 	"quorumlab/server/site/build"
 )
 

@@ -12,7 +12,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"quorumlab/server/licenses"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
 	"quorumlab/static/bundle"
@@ -27,7 +26,7 @@ type Options struct {
 
 	// Notices are those of all that is handed on, the npm packages named
 	// among it.
-	Notices func(packages []string) ([]licenses.Notice, error)
+	Notices func(packages []string) ([]site.Notice, error)
 
 	// Preludes records how worlds of the lab begin; nil: pages wait for the lab.
 	Preludes func(wasm []byte) ([]build.Recorded, error)
@@ -147,7 +146,7 @@ func (m *making) addNotices() error {
 		return err
 	}
 	m.kit.Notices = notices
-	m.kit.Add(licenses.Address, []byte(licenses.Text(notices)))
+	m.kit.Add(site.LicensesAddress, []byte(site.NoticesText(notices)))
 	return nil
 }
 

@@ -1,9 +1,4 @@
-// Package prelude records how worlds begin. A world is a pure function of its
-// lab, its seed and its inputs, so what happens before anybody has done
-// anything is known when the site is built. Pages show it at once, while the
-// lab is still on its way, and the lab takes over where they are: it need not
-// boot for that, since an image of the world at its first prompt is made too.
-package prelude
+package kit
 
 import (
 	"bytes"
@@ -18,10 +13,15 @@ import (
 	"slices"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 	"quorumlab/server/site/build"
-	"quorumlab/server/wasmfile"
 )
+
+// This file records how worlds begin. A world is a pure function of its
+// lab, its seed and its inputs, so what happens before anybody has done
+// anything is known when the site is built. Pages show it at once, while the
+// lab is still on its way, and the lab takes over where they are: it need not
+// boot for that, since an image of the world at its first prompt is made too.
 
 const (
 	// seed gives every world of Worlds one election without a split vote, soon.
@@ -34,10 +34,10 @@ const (
 	largestImage = 4_500_000
 )
 
-// Worlds are those that pages begin with: of lessons, the sandbox and the home
+// PreludeWorlds are those that pages begin with: of lessons, the sandbox and the home
 // page. A lesson can say no more of its world than how many members it has and
 // whether they speak TLS, or which topology it is, so an instructor's lessons are among them too.
-func Worlds() []recording.World {
+func PreludeWorlds() []recording.World {
 	var all []recording.World
 	for _, tls := range []*recording.TLS{nil, {}} {
 		for members := 1; members <= recording.MaxMembers; members++ {
@@ -52,9 +52,9 @@ func Worlds() []recording.World {
 	return all
 }
 
-// Record records the beginnings of all Worlds. The recordings are cached in a
+// RecordPreludes records the beginnings of all Worlds. The recordings are cached in a
 // directory, for the next time with the same lab.
-func Record(wasm []byte, cache string) ([]build.Recorded, error) {
+func RecordPreludes(wasm []byte, cache string) ([]build.Recorded, error) {
 	sum := sha256.Sum256(wasm)
 	kept := filepath.Join(cache, fmt.Sprintf("startups-%s-%d-%d.json", hex.EncodeToString(sum[:16]), seed, ticks))
 	var all []build.Recorded
@@ -66,11 +66,11 @@ func Record(wasm []byte, cache string) ([]build.Recorded, error) {
 	if base, err := os.UserCacheDir(); err == nil {
 		compiled = filepath.Join(base, "quorumlab") // shared with the CLI and the tests
 	}
-	module, err := host.Compile(ctx, wasm, compiled)
+	module, err := engine.Compile(ctx, wasm, compiled)
 	if err != nil {
 		return nil, err
 	}
-	for _, world := range Worlds() {
+	for _, world := range PreludeWorlds() {
 		recorded, err := record(ctx, module, world)
 		if err != nil {
 			return nil, errors.Join(fmt.Errorf("recording the startup of %d members: %w", world.Members, err), module.Close(ctx))
@@ -89,10 +89,10 @@ func Record(wasm []byte, cache string) ([]build.Recorded, error) {
 
 // record gives the beginning of a world. Its events are a JSON array, each on a
 // line of its own in the very bytes in which it was emitted.
-func record(ctx context.Context, module *host.Module, world recording.World) (*build.Recorded, error) {
+func record(ctx context.Context, module *engine.Module, world recording.World) (*build.Recorded, error) {
 	var lines [][]byte
 	var ready, imaged bool
-	run, err := module.Start(ctx, world, seed, host.Options{OnEvent: func(line []byte) {
+	run, err := module.Start(ctx, world, seed, engine.Options{OnEvent: func(line []byte) {
 		lines = append(lines, bytes.Clone(line))
 		ready = ready || bytes.Contains(line, []byte(`"type":"ready"`))
 	}})
@@ -112,16 +112,16 @@ func record(ctx context.Context, module *host.Module, world recording.World) (*b
 
 // image returns a checkpoint of a run, or nil if it is too large. It is packed as the custom sections of a WebAssembly
 // module, so that it is compressed, hosted and downloaded like the lab.
-func image(lab string, run *host.Run, lines [][]byte) ([]byte, error) {
+func image(lab string, run *engine.Run, lines [][]byte) ([]byte, error) {
 	var state bytes.Buffer
 	if err := run.WriteState(&state); err != nil {
 		return nil, err
 	}
-	section := func(name string, content []byte) wasmfile.Section {
-		return wasmfile.Section{ID: wasmfile.Custom, Content: slices.Concat([]byte{byte(len(name))}, []byte(name), content)}
+	section := func(name string, content []byte) engine.Section {
+		return engine.Section{ID: engine.Custom, Content: slices.Concat([]byte{byte(len(name))}, []byte(name), content)}
 	}
 	events := append(bytes.Join(lines, []byte("\n")), '\n')
-	module := wasmfile.Join(section("lab", []byte(lab)), section("state", state.Bytes()), section("events", events))
+	module := engine.JoinSections(section("lab", []byte(lab)), section("state", state.Bytes()), section("events", events))
 	if len(module) > largestImage {
 		return nil, nil
 	}

@@ -15,7 +15,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/internal/readable"
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
 )
 
 const (
@@ -26,7 +26,7 @@ const (
 type checker struct {
 	*client
 	report   *Report
-	manifest *offline.Manifest
+	manifest *site.OfflineManifest
 	progress func(done, total int64)
 
 	mu        sync.Mutex
@@ -121,7 +121,7 @@ func (c *checker) findRoot(ctx context.Context) error {
 
 // loadManifest reports whether the site has a service worker that lists its files.
 func (c *checker) loadManifest(ctx context.Context) bool {
-	worker := c.get(ctx, offline.WorkerPath)
+	worker := c.get(ctx, site.WorkerPath)
 	if worker == nil {
 		c.report.add(Finding{
 			Severity: Warning,
@@ -130,7 +130,7 @@ func (c *checker) loadManifest(ctx context.Context) bool {
 		}, "")
 		return false
 	}
-	manifest, err := offline.ParseWorker(worker.body)
+	manifest, err := site.ParseWorker(worker.body)
 	if err == nil && len(manifest.Files)+len(manifest.Packs) > maxFiles {
 		err = fmt.Errorf("it lists more than %d files", maxFiles)
 	}
@@ -138,18 +138,18 @@ func (c *checker) loadManifest(ctx context.Context) bool {
 		c.report.add(Finding{
 			Text: "The service worker is not that of a built site, so no other file was checked: " + err.Error() + ".",
 			Fix:  "Upload sw.js unchanged, and turn off minification on the host. A preview server cannot be checked.",
-		}, offline.WorkerPath)
+		}, site.WorkerPath)
 		return false
 	}
 	if len(manifest.Packs) == 0 {
 		c.report.add(Finding{
 			Text: "The site is older than release 20270106.0549, so no other file was checked.",
 			Fix:  fixRebuild,
-		}, offline.WorkerPath)
+		}, site.WorkerPath)
 		return false
 	}
 	c.manifest = manifest
-	c.checkHeaders(offline.WorkerPath, worker)
+	c.checkHeaders(site.WorkerPath, worker)
 	return true
 }
 

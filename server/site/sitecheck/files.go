@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
 )
 
 const fixRebuild = "Build the site with this release of quorumlab, and deploy it."
@@ -35,7 +35,7 @@ func (c *checker) checkPacks(ctx context.Context) {
 		if r == nil || pack.Solutions && isWithheld(r) || !c.checkExists(pack.URL, r) {
 			return
 		}
-		if offline.Integrity(r.body) != pack.Integrity {
+		if site.Integrity(r.body) != pack.Integrity {
 			c.report.add(changedFiles, pack.URL)
 			return
 		}
@@ -66,7 +66,7 @@ func (c *checker) checkFiles(ctx context.Context) {
 		if r == nil {
 			return
 		}
-		intact := offline.Integrity(r.body) == file.Integrity
+		intact := site.Integrity(r.body) == file.Integrity
 		if file.Solutions && !intact && isWithheld(r) || !c.checkExists(file.URL, r) {
 			return
 		}
@@ -88,7 +88,7 @@ func isWithheld(r *response) bool {
 var gzipMagic = []byte{0x1f, 0x8b}
 
 // checkLab downloads each form of the lab that a page may choose (static/src/download/wasm.ts).
-func (c *checker) checkLab(ctx context.Context, lab offline.File) {
+func (c *checker) checkLab(ctx context.Context, lab site.OfflineFile) {
 	paths := []string{lab.URL}
 	if lab.Compressed {
 		paths = []string{lab.URL + ".gz"}
@@ -106,7 +106,7 @@ func (c *checker) checkLab(ctx context.Context, lab offline.File) {
 		if !r.isFile() {
 			c.reportMediaType(path, r, "application/octet-stream")
 		}
-		if offline.Integrity(c.gunzip(r.body)) != lab.Integrity {
+		if site.Integrity(c.gunzip(r.body)) != lab.Integrity {
 			c.report.add(changedFiles, path)
 			continue
 		}

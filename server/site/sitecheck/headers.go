@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/headers"
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
+	"quorumlab/server/site/headers"
 )
 
 // mediaTypes has the files that browsers refuse with another type. The first type is the one to recommend.
@@ -49,7 +49,7 @@ func (c *checker) checkHeaders(file string, r *response) {
 		c.checkSecurity(file, r)
 	}
 	// A Worker follows the policy of its own script, and not that of its page.
-	if isPage(file) || isWorker(file) || file == offline.WorkerPath {
+	if isPage(file) || isWorker(file) || file == site.WorkerPath {
 		c.checkPolicy(file, r)
 	}
 }
@@ -78,7 +78,7 @@ func (c *checker) checkCaching(file string, r *response) {
 			Text:     "Files that never change are not cached for long, so browsers request them again.",
 			Fix:      "Send Cache-Control: " + headers.Immutable + " under " + headers.AssetPrefix + ".",
 		}, file)
-	case (isPage(file) || file == offline.WorkerPath) && life > shortCacheLife:
+	case (isPage(file) || file == site.WorkerPath) && life > shortCacheLife:
 		c.report.add(Finding{
 			Severity: Warning,
 			Text:     "Files that change with each deployment are cached for more than an hour, so updates arrive late.",

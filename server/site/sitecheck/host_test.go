@@ -12,8 +12,8 @@ import (
 	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/zstd"
 
-	"quorumlab/server/headers"
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
+	"quorumlab/server/site/headers"
 )
 
 const embeddedPage = headers.EmbedPrefix + "lab/"
@@ -72,8 +72,8 @@ func newHost(t *testing.T, subpath string, packs bool) *host {
 
 		tools + ".gz": gzipped([]byte("\x00asm of the tools")),
 	}}
-	m := offline.Manifest{Files: []offline.File{
-		{URL: lab, Integrity: offline.Integrity(labModule), Lab: true, Compressed: true},
+	m := site.OfflineManifest{Files: []site.OfflineFile{
+		{URL: lab, Integrity: site.Integrity(labModule), Lab: true, Compressed: true},
 	}}
 	if packs {
 		m.Embedded = []string{embeddedPage, framed}
@@ -83,7 +83,7 @@ func newHost(t *testing.T, subpath string, packs bool) *host {
 	for i, name := range []string{pack, solutions} {
 		var contents []byte
 		for _, url := range groups[i] {
-			file := offline.File{URL: url, Integrity: offline.Integrity(h.files[url]), Solutions: url == solution}
+			file := site.OfflineFile{URL: url, Integrity: site.Integrity(h.files[url]), Solutions: url == solution}
 			if packs {
 				file.Pack = i + 1
 				file.Bytes = int64(len(h.files[url]))
@@ -92,13 +92,13 @@ func newHost(t *testing.T, subpath string, packs bool) *host {
 			contents = append(contents, h.files[url]...)
 		}
 		if packs {
-			if h.files[name], err = offline.Compress(contents, zstd.SpeedFastest); err != nil {
+			if h.files[name], err = site.CompressPack(contents, zstd.SpeedFastest); err != nil {
 				t.Fatal(err)
 			}
-			m.Packs = append(m.Packs, offline.Pack{URL: name, Integrity: offline.Integrity(h.files[name]), Solutions: i == 1})
+			m.Packs = append(m.Packs, site.Pack{URL: name, Integrity: site.Integrity(h.files[name]), Solutions: i == 1})
 		}
 	}
-	if h.files[offline.WorkerPath], err = m.Worker("install();"); err != nil {
+	if h.files[site.WorkerPath], err = m.Worker("install();"); err != nil {
 		t.Fatal(err)
 	}
 	return h

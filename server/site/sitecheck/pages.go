@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
 )
 
 var (
@@ -41,7 +41,7 @@ func rootOf(page []byte) string {
 }
 
 // checkPage checks a page as the host serves it. intact says that it has the hash of the build.
-func (c *checker) checkPage(file offline.File, page []byte, intact bool) {
+func (c *checker) checkPage(file site.OfflineFile, page []byte, intact bool) {
 	c.mu.Lock()
 	original, packed := c.originals[file.URL]
 	if intact {

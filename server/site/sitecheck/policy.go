@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
 )
 
 // policy is one Content Security Policy: the values of each directive, by its name in lower case.
@@ -91,11 +91,11 @@ func (c *checker) needsOf(file string) []need {
 	}
 	connect := []string{"connect-src"}
 	var needs []need
-	if c.secureContext() && file == offline.WorkerPath {
+	if c.secureContext() && file == site.WorkerPath {
 		needs = append(needs, need{"the offline copy", Problem, connect, all})
 	}
 	if c.secureContext() && isPage(file) {
-		needs = append(needs, need{"the offline copy", Problem, workerDirectives, []*url.URL{at(offline.WorkerPath)}})
+		needs = append(needs, need{"the offline copy", Problem, workerDirectives, []*url.URL{at(site.WorkerPath)}})
 	}
 	if isPage(file) || isWorker(file) {
 		needs = append(needs,
@@ -130,7 +130,7 @@ func (c *checker) checkPolicy(file string, r *response) {
 				blocks(need.severity, need.what, fix)
 			}
 		}
-		if file == offline.WorkerPath {
+		if file == site.WorkerPath {
 			continue
 		}
 		// A page compiles nothing itself, but the Workers of the offline copy get the policy of the home page.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/offline"
+	"quorumlab/server/site"
 )
 
 // failures has the start of the finding for each word of testdata/policies.txt.
@@ -33,12 +33,12 @@ func checkPolicyAt(t *testing.T, root string, header http.Header) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	manifest := &offline.Manifest{Packs: []offline.Pack{{URL: pack}}}
+	manifest := &site.OfflineManifest{Packs: []site.Pack{{URL: pack}}}
 	for _, path := range []string{"/", script, worker, style, lab, "/assets/sans.woff2", "/favicon.svg"} {
-		manifest.Files = append(manifest.Files, offline.File{URL: path, Lab: path == lab, Compressed: path == lab})
+		manifest.Files = append(manifest.Files, site.OfflineFile{URL: path, Lab: path == lab, Compressed: path == lab})
 	}
 	c := &checker{client: &client{root: address}, report: &Report{}, manifest: manifest}
-	for _, file := range []string{"/", worker, offline.WorkerPath} {
+	for _, file := range []string{"/", worker, site.WorkerPath} {
 		c.checkPolicy(file, &response{header: header})
 	}
 	var texts []string

@@ -15,7 +15,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 )
 
 // Options say what world to provoke, and how. Zero fields take the defaults
@@ -90,7 +90,7 @@ const patience = 30 * time.Second
 // Seed provokes one world and judges its history. The error is that of
 // host.Module.Start and host.Run.Tick: the world has ended, and the verdict
 // holds the recording that leads there.
-func Seed(ctx context.Context, module *host.Module, seed uint64, options Options) (*Verdict, error) {
+func Seed(ctx context.Context, module *engine.Module, seed uint64, options Options) (*Verdict, error) {
 	if err := options.Check(); err != nil {
 		return nil, err
 	}

@@ -10,27 +10,28 @@ import (
 
 	"github.com/anishathalye/porcupine"
 
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/testlab"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 )
 
 // seeds is how many worlds a test provokes; `make prove` takes a thousand.
 const seeds = 3
 
-func compile(t *testing.T, file string) *host.Module {
+func compile(t *testing.T, file string) *engine.Module {
 	wasm, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal("no lab.wasm: `make lab` builds it: ", err)
 	}
-	module, err := host.Compile(context.Background(), wasm, testlab.CacheDir())
+	module, err := engine.Compile(context.Background(), wasm, built.CacheDir())
 	if err != nil {
 		t.Fatal(err)
 	}
 	return module
 }
 
-func judged(t *testing.T, module *host.Module, seed uint64) *Verdict {
+func judged(t *testing.T, module *engine.Module, seed uint64) *Verdict {
 	t.Helper()
 	v, err := Seed(context.Background(), module, seed, Options{})
 	if err != nil {
@@ -73,7 +74,7 @@ func TestOneHistoryIsLinearizable_slow(t *testing.T) {
 // a change of the cluster. So more of those with changes are judged until enough has
 // happened.
 func TestHistoriesProveEnough(t *testing.T) {
-	if rotation.Round() == 0 {
+	if simtest.Round() == 0 {
 		t.Skip("run it with `make prove ONLY=unsafe-builds`")
 	}
 	module := testlab.Module(t)
@@ -122,7 +123,7 @@ func TestLastMemberMakesProgress(t *testing.T) {
 }
 
 // unsafe builds a lab without one of its safeguards.
-func unsafe(t *testing.T, tag string) *host.Module {
+func unsafe(t *testing.T, tag string) *engine.Module {
 	file := "dist/" + tag + ".wasm"
 	build := exec.Command("make", file)
 	build.Dir = "../.."

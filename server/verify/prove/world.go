@@ -15,7 +15,7 @@ import (
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 )
 
 // maxMembers is how many a world may have.
@@ -35,7 +35,7 @@ const (
 // world is one world under provocation.
 type world struct {
 	options Options
-	run     *host.Run
+	run     *engine.Run
 	rec     recording.Recording
 	chance  *rand.Rand
 	ready   bool
@@ -66,7 +66,7 @@ type world struct {
 // calm is which seeds leave the membership alone.
 func calm(seed uint64) bool { return seed%3 != 0 }
 
-func start(ctx context.Context, module *host.Module, seed uint64, options Options) (*world, error) {
+func start(ctx context.Context, module *engine.Module, seed uint64, options Options) (*world, error) {
 	w := &world{
 		options: options, chance: rand.New(rand.NewPCG(seed, 0x9e3779b97f4a7c15)), state: map[string]string{}, seen: map[string]string{},
 		changing: !calm(seed) && options.Members > 1, retired: map[string]bool{},
@@ -80,7 +80,7 @@ func start(ctx context.Context, module *host.Module, seed uint64, options Option
 	}
 	w.operator = &client{number: options.Clients + 2}
 	var err error
-	w.run, err = module.Start(ctx, w.rec.World, seed, host.Options{OnEvent: w.see})
+	w.run, err = module.Start(ctx, w.rec.World, seed, engine.Options{OnEvent: w.see})
 	return w, err
 }
 
@@ -97,7 +97,7 @@ func (w *world) input(value map[string]any) error {
 	}
 	w.rec.Inputs = append(w.rec.Inputs, recording.Input{Tick: w.run.Ticks(), Data: text})
 	err = w.run.Input(text)
-	var refused *host.Refused
+	var refused *engine.Refused
 	if errors.As(err, &refused) {
 		return fmt.Errorf("the simulation rejected %s: %w", text, err)
 	}

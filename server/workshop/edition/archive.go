@@ -11,11 +11,11 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/exercises"
 	"quorumlab/grader"
-	"quorumlab/internal/coursefs"
+	"quorumlab/internal/course/coursefs"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/readable"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // Limits of an archive of exercises.

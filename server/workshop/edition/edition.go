@@ -2,9 +2,9 @@
 package edition
 
 import (
-	"quorumlab/exercises"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/server/site/build"
+	"quorumlab/server/workshop"
 )
 
 // Of returns an exercise as it is now.

@@ -8,13 +8,13 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 var errLabMissing = errors.New("the lab is missing or needs a newer grader; see `quorumlab class add-lab --help`")

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
 )
 
 // TestAChangedExercise: a run is judged by the exercise that the workshop began with, also

@@ -3,7 +3,7 @@ package grading
 import (
 	"context"
 
-	"quorumlab/server/internal/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/queuestore"
 )
 
 const (

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"testing"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
 )
 
 // TestASlowRunKeepsNobodyWaiting: one that is never done is put off, and the others go on.

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/queuestore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/queuestore"
 )
 
 const (

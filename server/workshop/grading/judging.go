@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Judge replays a recording and gives its verdict, as package server has it. The exercise is

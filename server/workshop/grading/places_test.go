@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 func TestALearnerSeesTheirPlaceInTheQueue(t *testing.T) {

@@ -9,11 +9,11 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/workstore"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
+	"quorumlab/server/engine/checkpoint"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 const (
@@ -141,7 +141,7 @@ func (p *Preparer) claim(active []*workstore.ActiveRun) (chosen *workstore.Activ
 
 func (p *Preparer) step(ctx context.Context, run *workstore.ActiveRun) error {
 	answer, err := p.replay(ctx, run)
-	result, _ := answer.(*judge.Verdict)
+	result, _ := answer.(*engine.Verdict)
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	switch known := p.runs[run.ID]; {

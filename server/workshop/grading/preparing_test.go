@@ -11,12 +11,12 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store/workstore"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/judge"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/engine"
+	"quorumlab/server/engine/checkpoint"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 func TestWhichRunsArePrepared(t *testing.T) {
@@ -32,7 +32,7 @@ func TestWhichRunsArePrepared(t *testing.T) {
 			t.Errorf("the client is %q", client)
 		}
 		steps = append(steps, fmt.Sprintf("%d:%d", rec.Ticks, len(rec.Inputs)))
-		return &judge.Verdict{Ticks: min(rec.Ticks, verdictAt)}, failure
+		return &engine.Verdict{Ticks: min(rec.Ticks, verdictAt)}, failure
 	}
 	expect := func(why string, want ...string) {
 		t.Helper()

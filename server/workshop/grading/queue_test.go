@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/workstore"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/verdict"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 func failWith(err error) grading.Judge {

@@ -11,12 +11,12 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/correctionstore"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/store/correctionstore"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // RegradePrefix starts the client names of a regrade's replays. Unlike ClientPrefix, it guarantees no turn. The result of a

@@ -1,5 +1,4 @@
-// Package verifier is a server's grader: it replays recordings and scripts within the server's limits.
-package verifier
+package grading
 
 import (
 	"context"
@@ -12,22 +11,20 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
+	"quorumlab/server/engine"
+	"quorumlab/server/engine/checkpoint"
 	"quorumlab/server/released"
-	"quorumlab/server/turns"
-	"quorumlab/server/verdict"
+	"quorumlab/server/site/course"
+	"quorumlab/server/verify"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/store"
 )
+
+// The code in verifier*.go is a server's grader: it replays recordings and scripts within the server's limits.
 
 // What a learner's recording may cost this server.
 const (
@@ -53,13 +50,13 @@ const (
 // Labs of earlier releases are compiled when the first recording of theirs comes.
 type Verifier struct {
 	done    chan struct{}
-	Options Options
-	Engine  engine
-	queue   *judge.Queued
-	order   *turns.Queue
-	Labs    *labs.Labs
-	memory  *host.Budget
-	class   judge.Limits // of workshops, which give a run more time
+	Options VerifierOptions
+	Engine  replayEngine
+	queue   *verify.Queued
+	order   *verify.Queue
+	Labs    *engine.Labs
+	memory  *engine.Budget
+	class   verify.Limits // of workshops, which give a run more time
 	err     error
 
 	Checkpoints *checkpoint.Dir // may be nil; set it before any workshop run is graded
@@ -79,8 +76,8 @@ func (c *Verifier) Served() (*course.Known, error) {
 
 var errCompiling = errors.New("the lab is being compiled")
 
-func Start(
-	ctx context.Context, source *labsource.Source, stored labs.Source, known *course.Known, of Options, log *slog.Logger,
+func StartVerifier(
+	ctx context.Context, source *course.LabSource, stored engine.LabSource, known *course.Known, of VerifierOptions, log *slog.Logger,
 ) *Verifier {
 	c := &Verifier{done: make(chan struct{}), Options: of}
 	c.Known.Store(known)
@@ -104,15 +101,15 @@ func Start(
 			return
 		}
 		log.Info("ready", "lab", labs.Today(), "engine", of.Engine)
-		c.Labs, c.memory = labs, host.NewBudget(of.memoryBytes())
-		limits := judge.Limits{Wall: verdictWall, MemoryBytes: verdictMemoryBytes, Memory: c.memory, Patience: verdictPatience}
-		c.order = turns.New(turns.Limits{
+		c.Labs, c.memory = labs, engine.NewBudget(of.memoryBytes())
+		limits := verify.Limits{Wall: verdictWall, MemoryBytes: verdictMemoryBytes, Memory: c.memory, Patience: verdictPatience}
+		c.order = verify.NewQueue(verify.QueueLimits{
 			Cores: of.Replays, Begun: of.simulations(), Waiting: verdictsWaiting, Slice: verdictSlice, Long: verdictLong,
-			Guaranteed: grading.ClientPrefix,
+			Guaranteed: ClientPrefix,
 		}, time.Now)
-		c.queue = judge.New(c.Engine, nil, limits).Queue(c.order) // each request names its exercises
-		limits.Wall, limits.Early = of.Timeout, true              // nobody reads the figures of the run behind a mark
-		limits.Patience = of.Timeout / 2                          // a run that gets no turn is postponed, and has not failed
+		c.queue = verify.New(c.Engine, nil, limits).Queue(c.order) // each request names its exercises
+		limits.Wall, limits.Early = of.Timeout, true               // nobody reads the figures of the run behind a mark
+		limits.Patience = of.Timeout / 2                           // a run that gets no turn is postponed, and has not failed
 		c.class = limits
 	}()
 	return c
@@ -128,7 +125,7 @@ func (c *Verifier) Ready() error {
 }
 
 func (c *Verifier) Judge(ctx context.Context, client string, decode func() (*recording.Recording, error)) (any, error) {
-	ctx, enough := context.WithTimeoutCause(ctx, AnswerWithin, judge.ErrBusy)
+	ctx, enough := context.WithTimeoutCause(ctx, AnswerWithin, verify.ErrBusy)
 	defer enough()
 	if err := c.Wait(ctx); err != nil {
 		return nil, err
@@ -138,9 +135,9 @@ func (c *Verifier) Judge(ctx context.Context, client string, decode func() (*rec
 	if err != nil {
 		return nil, err
 	}
-	var accepted []judge.Exercise // depends on the recording, which is only decoded on the client's turn
+	var accepted []engine.Exercise // depends on the recording, which is only decoded on the client's turn
 	var labErr error
-	known := func(string) ([]judge.Exercise, error) { return accepted, labErr }
+	known := func(string) ([]engine.Exercise, error) { return accepted, labErr }
 	return c.queue.JudgeBy(ctx, client, known, func() (*recording.Recording, error) {
 		rec, err := decode()
 		if err != nil {
@@ -161,23 +158,23 @@ func (c *Verifier) JudgeClass(ctx context.Context, client string, edition *works
 	if err := c.Wait(ctx); err != nil {
 		return nil, err
 	}
-	known := func(lab string) ([]judge.Exercise, error) {
+	known := func(lab string) ([]engine.Exercise, error) {
 		_, err := c.Labs.Find(lab)
 		return course.Judgeables([]*exercises.Exercise{e}), err
 	}
 	lab := c.Labs.Today()
-	var engine judge.Engine = c.Engine
-	regrades, experience := strings.HasPrefix(client, grading.RegradePrefix), &workshop.Experience{}
+	var engine verify.Engine = c.Engine
+	regrades, experience := strings.HasPrefix(client, RegradePrefix), &workshop.Experience{}
 	if regrades { // no later replay would continue from its checkpoints
 		engine = withExperience{engine, experience}
 	} else {
-		engine = checkpointed{engine, c.Checkpoints.For(grading.LearnerOf(client))}
+		engine = checkpointed{engine, c.Checkpoints.For(LearnerOf(client))}
 	}
-	transcribes, transcript := edition.Exam && strings.HasPrefix(client, grading.ClientPrefix), &workshop.Transcript{}
+	transcribes, transcript := edition.Exam && strings.HasPrefix(client, ClientPrefix), &workshop.Transcript{}
 	if transcribes {
 		engine = withTranscript{engine, transcript}
 	}
-	result, err := judge.New(engine, known, c.class).Queue(c.order).Judge(ctx, client, func() (*recording.Recording, error) {
+	result, err := verify.New(engine, known, c.class).Queue(c.order).Judge(ctx, client, func() (*recording.Recording, error) {
 		rec, err := decode()
 		if err == nil {
 			lab = rec.Lab
@@ -205,8 +202,8 @@ func (c *Verifier) blameLab(lab string, err error) error {
 }
 
 // Judging returns the grader for a store's submissions.
-func (c *Verifier) Judging(store *store.Store, log *slog.Logger) *grading.Judging {
-	j := grading.NewJudging(store, c.JudgeClass, c.JudgeScript, log)
+func (c *Verifier) Judging(store *store.Store, log *slog.Logger) *Judging {
+	j := NewJudging(store, c.JudgeClass, c.JudgeScript, log)
 	// Take more runs than fit in memory, so that turns.Queue can tell when others wait for a slow one.
 	j.Workers, j.Timeout = 2*c.Options.simulations(), c.Options.Timeout
 	j.Regraders = max(1, c.Options.Replays/2) // the other cores stay free for requests and submissions

@@ -1,4 +1,4 @@
-package verifier
+package grading
 
 import (
 	"context"
@@ -9,20 +9,19 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/internal/datadir"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/checkpoint"
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
+	"quorumlab/server/engine/checkpoint"
+	"quorumlab/server/verify"
+	"quorumlab/server/workshop/store"
 )
 
 const DefaultCheckpointMB = 4096
 
 // CheckpointDir returns where a grader keeps checkpoints, or nil if there is no place for them. Beside a SQLite
 // database, they stay in the data directory with the rest of the learners' data.
-func (o Options) CheckpointDir(data string, log *slog.Logger) *checkpoint.Dir {
+func (o VerifierOptions) CheckpointDir(data string, log *slog.Logger) *checkpoint.Dir {
 	path := o.Checkpoints
 	if path == "" && data != "" {
 		path = filepath.Join(data, "checkpoints")
@@ -49,7 +48,7 @@ func (o Options) CheckpointDir(data string, log *slog.Logger) *checkpoint.Dir {
 
 // checkCheckpoints refuses an unusable --checkpoints at the start, instead of during a class. It writes no file,
 // because staff need a running server to make room on a full disk.
-func (o Options) checkCheckpoints() error {
+func (o VerifierOptions) checkCheckpoints() error {
 	if o.Checkpoints == "" || o.CheckpointMB == 0 {
 		return nil
 	}
@@ -64,11 +63,11 @@ func (o Options) checkCheckpoints() error {
 
 // checkpointed is an engine whose replays use one learner's checkpoints.
 type checkpointed struct {
-	judge.Engine
+	verify.Engine
 	cache *checkpoint.Cache
 }
 
-func (e checkpointed) Replay(ctx context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error) {
+func (e checkpointed) Replay(ctx context.Context, rec *recording.Recording, opts engine.Options) (*engine.Result, error) {
 	opts.Checkpoints = e.cache
 	return e.Engine.Replay(ctx, rec, opts)
 }
@@ -79,7 +78,7 @@ func (c *Verifier) Prepare(ctx context.Context, database *store.Store, grades bo
 	if c.Checkpoints == nil {
 		return
 	}
-	p := &grading.Preparer{Store: database, Judge: c.JudgeClass, Checkpoints: c.Checkpoints}
+	p := &Preparer{Store: database, Judge: c.JudgeClass, Checkpoints: c.Checkpoints}
 	if grades {
 		p.Workers = max(1, c.Options.Replays/2) // the other cores stay free for requests and submissions
 	}

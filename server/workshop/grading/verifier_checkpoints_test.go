@@ -1,4 +1,4 @@
-package verifier
+package grading
 
 import (
 	"errors"
@@ -18,7 +18,7 @@ func TestCheckpointsNeedAPrivateDirectory(t *testing.T) {
 	}
 	data := t.TempDir()
 	dir := filepath.Join(data, "checkpoints")
-	options := Options{Replays: 1, Engine: "wazero", Timeout: time.Minute, Checkpoints: dir, CheckpointMB: 1}
+	options := VerifierOptions{Replays: 1, Engine: "wazero", Timeout: time.Minute, Checkpoints: dir, CheckpointMB: 1}
 	if err := options.Validate(); err != nil {
 		t.Fatal(err)
 	}
@@ -31,7 +31,7 @@ func TestCheckpointsNeedAPrivateDirectory(t *testing.T) {
 	if err := options.Validate(); err == nil || !strings.Contains(err.Error(), "every user can write") {
 		t.Errorf("got %v", err)
 	}
-	if (Options{CheckpointMB: 1}).CheckpointDir(data, slog.New(slog.DiscardHandler)).For("learner") != nil {
+	if (VerifierOptions{CheckpointMB: 1}).CheckpointDir(data, slog.New(slog.DiscardHandler)).For("learner") != nil {
 		t.Error("grading uses a default directory that every user can write to")
 	}
 }
@@ -39,7 +39,7 @@ func TestCheckpointsNeedAPrivateDirectory(t *testing.T) {
 func TestCheckpointWarningsAreAMinuteApart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var log strings.Builder
-		dir := Options{}.CheckpointDir("data", slog.New(slog.NewTextHandler(&log, nil)))
+		dir := VerifierOptions{}.CheckpointDir("data", slog.New(slog.NewTextHandler(&log, nil)))
 		for _, step := range []struct{ seconds, lines int }{{50, 1}, {20, 1}, {39, 1}, {1, 2}} {
 			time.Sleep(time.Duration(step.seconds) * time.Second)
 			if dir.Warn(errors.New("full")); strings.Count(log.String(), "\n") != step.lines {

@@ -1,4 +1,4 @@
-package verifier
+package grading
 
 import (
 	"cmp"
@@ -7,12 +7,10 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/server/internal/nodehost"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
+	"quorumlab/server/verify"
 )
 
 // nodeMemory is what a Node.js process needs in addition to its run, mostly for the compiled lab.
@@ -24,8 +22,8 @@ const (
 	maxMemoryMB = 100_000_000
 )
 
-// Options are the flags that serve and grader share.
-type Options struct {
+// VerifierOptions are the flags that serve and grader share.
+type VerifierOptions struct {
 	Replays, MemoryMB int
 	Engine            string
 	Timeout           time.Duration
@@ -34,7 +32,7 @@ type Options struct {
 }
 
 // Validate checks the flags, and creates the directory of --checkpoints.
-func (o Options) Validate() error {
+func (o VerifierOptions) Validate() error {
 	switch {
 	case o.Replays < 1 || o.Replays > maxReplays:
 		return fmt.Errorf("--replays: expected 1 to %d, not %d", maxReplays, o.Replays)
@@ -55,7 +53,7 @@ func (o Options) Validate() error {
 func CheckEngine(name string) error {
 	switch {
 	case name == "node":
-		if _, err := nodehost.New(nodehost.Config{}); err != nil {
+		if _, err := engine.NewNode(engine.NodeConfig{}); err != nil {
 			return fmt.Errorf("--engine node: %w", err)
 		}
 	case name != "wazero":
@@ -65,10 +63,10 @@ func CheckEngine(name string) error {
 }
 
 // simulations is how many runs can be in memory at the same time.
-func (o Options) simulations() int { return worldsPerCore * max(o.Replays, 1) }
+func (o VerifierOptions) simulations() int { return worldsPerCore * max(o.Replays, 1) }
 
 // memoryBytes is the budget for all of them.
-func (o Options) memoryBytes() int64 {
+func (o VerifierOptions) memoryBytes() int64 {
 	available := worldsMemory()
 	if o.Engine == "node" {
 		available = max(leastMemory, available-int64(o.simulations())*nodeMemory)
@@ -76,14 +74,14 @@ func (o Options) memoryBytes() int64 {
 	return cmp.Or(int64(o.MemoryMB)<<20, available)
 }
 
-// engine replays recordings and runs runbooks.
-type engine interface {
-	judge.Engine
-	Runbooks(ctx context.Context, lab string) (play.Begin, error)
+// replayEngine replays recordings and runs runbooks.
+type replayEngine interface {
+	verify.Engine
+	Runbooks(ctx context.Context, lab string) (engine.Begin, error)
 }
 
 // newEngine returns the selected engine, which works until ctx ends.
-func (o Options) newEngine(ctx context.Context, all *labs.Labs) (engine, error) {
+func (o VerifierOptions) newEngine(ctx context.Context, all *engine.Labs) (replayEngine, error) {
 	if o.Engine != "node" {
 		return wazeroEngine{all}, nil
 	}
@@ -91,7 +89,7 @@ func (o Options) newEngine(ctx context.Context, all *labs.Labs) (engine, error) 
 	if err != nil {
 		return nil, err
 	}
-	node, err := nodehost.New(nodehost.Config{
+	node, err := engine.NewNode(engine.NodeConfig{
 		Script: script, Find: all.Find, MemoryBytes: verdictMemoryBytes, Processes: o.simulations(),
 	})
 	if err != nil {
@@ -114,15 +112,15 @@ func NodeScript() (string, error) {
 	return kit.Engine, nil
 }
 
-type wazeroEngine struct{ *labs.Labs }
+type wazeroEngine struct{ *engine.Labs }
 
-func (e wazeroEngine) Runbooks(ctx context.Context, lab string) (play.Begin, error) {
+func (e wazeroEngine) Runbooks(ctx context.Context, lab string) (engine.Begin, error) {
 	module, err := e.Module(ctx, lab)
-	return play.Within(ctx, module), err
+	return engine.PlayWithin(ctx, module), err
 }
 
-type nodeEngine struct{ *nodehost.Engine }
+type nodeEngine struct{ *engine.Node }
 
-func (e nodeEngine) Runbooks(ctx context.Context, lab string) (play.Begin, error) {
+func (e nodeEngine) Runbooks(ctx context.Context, lab string) (engine.Begin, error) {
 	return e.Begin(ctx, lab), e.Ready(ctx, lab)
 }

@@ -1,4 +1,4 @@
-package verifier
+package grading
 
 import (
 	"context"
@@ -9,19 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/internal/test/built"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/edition"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
-	"quorumlab/server/play"
-	"quorumlab/server/turns"
-	"quorumlab/server/verdict"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
+	"quorumlab/server/verify"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/edition"
 )
 
 // idleEdition returns an exercise without a workload, which is cheap to run.
@@ -39,13 +34,13 @@ func idleEdition(t *testing.T) *workshop.Edition {
 
 // failingEngine ends every run of a runbook with an error.
 type failingEngine struct {
-	judge.Engine
+	verify.Engine
 	t   *testing.T
 	err error
 }
 
-func (e failingEngine) Runbooks(context.Context, string) (play.Begin, error) {
-	return func(options *play.Options, _ func([]byte)) (play.Running, error) {
+func (e failingEngine) Runbooks(context.Context, string) (engine.Begin, error) {
+	return func(options *engine.PlayOptions, _ func([]byte)) (engine.Running, error) {
 		if !options.Host.Deadline.IsZero() {
 			e.t.Error("a seed has a limit in real time, which a stalled grader would exceed")
 		}
@@ -56,13 +51,13 @@ func (e failingEngine) Runbooks(context.Context, string) (play.Begin, error) {
 func TestOnlyAScriptsOwnFailuresCostPoints(t *testing.T) {
 	e := idleEdition(t)
 	for cause, costs := range map[error]bool{
-		host.ErrDeadline: false, host.ErrMemory: false, host.ErrEngine: false, context.Canceled: false,
-		turns.ErrFull: false, turns.ErrLong: false, errors.New("unforeseen"): false,
-		&play.Stuck{Line: "cat"}: true, &host.Crash{Text: "panic"}: true,
+		engine.ErrDeadline: false, engine.ErrMemory: false, engine.ErrEngine: false, context.Canceled: false,
+		verify.ErrFull: false, verify.ErrLong: false, errors.New("unforeseen"): false,
+		&engine.Stuck{Line: "cat"}: true, &engine.Crash{Text: "panic"}: true,
 	} {
 		c := &Verifier{
-			done: make(chan struct{}), Options: Options{Timeout: time.Hour}, Engine: failingEngine{t: t, err: cause},
-			Labs: labs.New(labs.Lab{}, nil, ""), order: turns.New(turns.Limits{}, time.Now),
+			done: make(chan struct{}), Options: VerifierOptions{Timeout: time.Hour}, Engine: failingEngine{t: t, err: cause},
+			Labs: engine.NewLabs(engine.Lab{}, nil, ""), order: verify.NewQueue(verify.QueueLimits{}, time.Now),
 		}
 		close(c.done)
 		result, err := c.JudgeScript(t.Context(), "", e, "true", 1)
@@ -78,8 +73,8 @@ func TestAnEndlessScriptGetsAResult_slow(t *testing.T) {
 		{"node", "while true; do sleep 1; done", "did not finish within 2m0s"},
 		{"wazero", "true", ""},
 	} {
-		options := Options{Replays: 1, Engine: test.engine, Timeout: grading.DefaultGradingTimeout}
-		c := Start(t.Context(), &labsource.Source{File: built.Path(t, "lab.wasm")}, nil, &course.Known{}, options, slog.New(slog.DiscardHandler))
+		options := VerifierOptions{Replays: 1, Engine: test.engine, Timeout: DefaultGradingTimeout}
+		c := StartVerifier(t.Context(), &course.LabSource{File: built.Path(t, "lab.wasm")}, nil, &course.Known{}, options, slog.New(slog.DiscardHandler))
 		result, err := c.JudgeScript(t.Context(), "", idleEdition(t), test.script, 1)
 		if err != nil || result.Points != 0 || result.Seeds != scriptSeeds || !strings.Contains(result.Why, test.why) {
 			t.Errorf("%s: got %+v, %v", test.engine, result, err)

@@ -1,4 +1,4 @@
-package verifier
+package grading
 
 import (
 	"context"
@@ -9,10 +9,10 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/labstore"
 )
 
 // ServedVersions lists what a site with these exercises serves. As in [course.Known.By], built-in exercises belong to their lab.
@@ -27,18 +27,18 @@ func ServedVersions(k *course.Known, lab string) (all []labstore.ServedVersion) 
 	return all
 }
 
-func HasExercise(all []judge.Exercise, id string) bool {
-	return slices.ContainsFunc(all, func(e judge.Exercise) bool { return e.Spec.ID == id })
+func HasExercise(all []engine.Exercise, id string) bool {
+	return slices.ContainsFunc(all, func(e engine.Exercise) bool { return e.Spec.ID == id })
 }
 
 // withEarlier adds the recording's version of its exercise to current, if the database knows that it was served. An
 // exercise that has left the course has no gradable versions, so an instructor can withdraw it.
 func withEarlier(
-	ctx context.Context, db *store.Store, current []judge.Exercise, rec *recording.Recording,
-) ([]judge.Exercise, error) {
+	ctx context.Context, db *store.Store, current []engine.Exercise, rec *recording.Recording,
+) ([]engine.Exercise, error) {
 	named := rec.Exercise
 	if db == nil || named == nil || !HasExercise(current, named.ID) ||
-		slices.ContainsFunc(current, func(e judge.Exercise) bool { return e.SHA256 == named.SHA256 }) {
+		slices.ContainsFunc(current, func(e engine.Exercise) bool { return e.SHA256 == named.SHA256 }) {
 		return current, nil
 	}
 	served, err := db.Labs.WasServed(ctx, labstore.ServedVersion{SHA256: named.SHA256, Lab: rec.Lab})
@@ -59,7 +59,7 @@ func withEarlier(
 		if err != nil { // a later release served it
 			break
 		}
-		return append(slices.Clip(current), judge.Exercise{SHA256: named.SHA256, JSON: text, Spec: spec}), nil
+		return append(slices.Clip(current), engine.Exercise{SHA256: named.SHA256, JSON: text, Spec: spec}), nil
 	}
 	return current, nil
 }

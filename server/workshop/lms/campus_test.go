@@ -13,15 +13,15 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/lti/ltitest"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/lms"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/ltitest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/lms"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func TestMain(m *testing.M) { RunTests(m) }

@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/lti/ltitest"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/ltitest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 const claim = "https://purl.imsglobal.org/spec/lti/claim/"

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/lti/ltitest"
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/ltitest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 func TestTheRosterFollowsTheCourse(t *testing.T) {

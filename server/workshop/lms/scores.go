@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/ltistore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/store/ltistore"
 )
 
 const (

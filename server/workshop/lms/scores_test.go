@@ -12,11 +12,11 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/lti/ltitest"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/lms"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/ltitest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/lms"
 )
 
 func TestGradesFollowOverridesAndDeadlines(t *testing.T) {

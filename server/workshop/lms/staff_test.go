@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/lti/ltitest"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/ltitest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 // passwordAccount returns a browser that is signed in to a new account with a workshop.

@@ -10,11 +10,11 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 const (

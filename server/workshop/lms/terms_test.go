@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/lti/ltitest"
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/ltitest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 const day = 24 * time.Hour

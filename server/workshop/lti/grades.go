@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/remote"
+	"quorumlab/server/workshop/remote"
 )
 
 // lineItemTag marks the line items whose resourceId is an item.

@@ -12,8 +12,7 @@ import (
 	"github.com/go-jose/go-jose/v4"
 	"github.com/go-jose/go-jose/v4/jwt"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/remote"
+	"quorumlab/server/workshop/remote"
 )
 
 // Custom parameters.
@@ -115,7 +114,7 @@ func (l *Launch) custom(name string) string {
 }
 
 // AuthRequest returns where to send a browser that has asked to log in with some parameters.
-func (p *Platform) AuthRequest(login url.Values, redirect string, proof idtoken.Proof) string {
+func (p *Platform) AuthRequest(login url.Values, redirect string, proof remote.Proof) string {
 	target, _ := url.Parse(p.AuthURL) // it has passed Check
 	query := target.Query()
 	for name, value := range map[string]string{
@@ -142,39 +141,39 @@ func Sender(token string) (issuer, clientID string, err error) {
 		err = parsed.UnsafeClaimsWithoutVerification(&claims)
 	}
 	if err != nil {
-		return "", "", idtoken.Refuse(idtoken.Untrusted, "id_token is not a signed JWT: %w", err)
+		return "", "", remote.Refuse(remote.Untrusted, "id_token is not a signed JWT: %w", err)
 	}
 	return claims.Issuer, cmp.Or(claims.Party, cmp.Or(claims.Audience...), "(none)"), nil
 }
 
 // Verify checks a launch. The caller must still check that its nonce is this browser's, and new. Every error is an
-// [idtoken.Refusal].
+// [remote.Refusal].
 func (t *Tool) Verify(ctx context.Context, p *Platform, raw string) (*Launch, error) {
-	token, err := idtoken.Expected{Issuer: p.Issuer, ClientID: p.ClientID, Keys: t.keySet(p)}.Verify(ctx, raw, t.host.Now())
+	token, err := remote.ExpectedToken{Issuer: p.Issuer, ClientID: p.ClientID, Keys: t.keySet(p)}.Verify(ctx, raw, t.host.Now())
 	if err != nil {
 		return nil, err
 	}
 	l := &Launch{}
 	if err := cmp.Or(token.Claims(l), token.Claims(&l.Claims)); err != nil {
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "cannot read the LTI claims: %w", err)
+		return nil, remote.Refuse(remote.Misconfigured, "cannot read the LTI claims: %w", err)
 	}
 	switch {
 	case l.Version != "1.3.0" || l.Type != resourceLinkRequest && l.Type != deepLinkingRequest:
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "unsupported message %q of LTI version %q", l.Type, l.Version)
+		return nil, remote.Refuse(remote.Misconfigured, "unsupported message %q of LTI version %q", l.Type, l.Version)
 	case l.Deployment == "" || len(p.Deployments) > 0 && !slices.Contains(p.Deployments, l.Deployment):
 		return nil, p.UnknownDeployment(l.Deployment)
 	case l.Context.ID == "" || len(l.Context.ID) > 255:
-		return nil, idtoken.Refuse(idtoken.Misconfigured,
+		return nil, remote.Refuse(remote.Misconfigured,
 			"the launch is not from a course (no context claim); place the tool in a course")
 	case l.IsDeepLinking() && remote.CheckURL(l.DeepLinking.ReturnURL) != nil:
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "deep_link_return_url: %w", remote.CheckURL(l.DeepLinking.ReturnURL))
+		return nil, remote.Refuse(remote.Misconfigured, "deep_link_return_url: %w", remote.CheckURL(l.DeepLinking.ReturnURL))
 	}
 	return l, nil
 }
 
 // UnknownDeployment is the refusal of a launch from another deployment.
 func (p *Platform) UnknownDeployment(id string) error {
-	return idtoken.Refuse(idtoken.Misconfigured, "the deployment %q is not registered; if it is yours, add it with "+
+	return remote.Refuse(remote.Misconfigured, "the deployment %q is not registered; if it is yours, add it with "+
 		"`quorumlab class lti set %s --deployment ID`", id, p.ID)
 }
 

@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"quorumlab/server/internal/remote"
+	"quorumlab/server/workshop/remote"
 )
 
 // The tool's endpoints, under the server's public URL.

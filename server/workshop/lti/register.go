@@ -7,7 +7,7 @@ import (
 	"net/url"
 	"strings"
 
-	"quorumlab/server/internal/remote"
+	"quorumlab/server/workshop/remote"
 )
 
 // Offer is a platform's OpenID configuration. It has only the fields that are needed, because platforms disagree

@@ -17,7 +17,7 @@ import (
 	"golang.org/x/oauth2"
 	"golang.org/x/oauth2/clientcredentials"
 
-	"quorumlab/server/internal/remote"
+	"quorumlab/server/workshop/remote"
 )
 
 // Scopes of the services.

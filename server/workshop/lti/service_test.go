@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/server/internal/remote"
+	"quorumlab/server/workshop/remote"
 )
 
 type host struct{}

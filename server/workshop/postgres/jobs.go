@@ -1,8 +1,4 @@
-// Package jobs distributes grading across processes, using River on PostgreSQL.
-//
-// A job means "grade this learner's next run". A learner has at most one, and gets a new one at the back of the queue
-// after each run. So a learner occupies at most one worker, however many runs they submit.
-package jobs
+package postgres
 
 import (
 	"context"
@@ -15,6 +11,11 @@ import (
 	"github.com/riverqueue/river/rivermigrate"
 	"github.com/riverqueue/river/rivertype"
 )
+
+// This file distributes grading across processes, using River on PostgreSQL.
+//
+// A job means "grade this learner's next run". A learner has at most one, and gets a new one at the back of the queue
+// after each run. So a learner occupies at most one worker, however many runs they submit.
 
 const (
 	pollInterval = 500 * time.Millisecond
@@ -31,8 +32,8 @@ type args struct {
 
 func (args) Kind() string { return "grade" }
 
-// Migrate creates or updates River's tables. The caller must hold the migration lock.
-func Migrate(ctx context.Context, db *sql.DB) error {
+// MigrateJobs creates or updates River's tables. The caller must hold the migration lock.
+func MigrateJobs(ctx context.Context, db *sql.DB) error {
 	migrator, err := rivermigrate.New(riverdatabasesql.New(db), &rivermigrate.Config{Logger: slog.New(slog.DiscardHandler)})
 	if err == nil {
 		_, err = migrator.Migrate(ctx, rivermigrate.DirectionUp, nil)
@@ -40,14 +41,14 @@ func Migrate(ctx context.Context, db *sql.DB) error {
 	return err
 }
 
-// Queue is safe for concurrent use.
-type Queue struct {
+// JobQueue is safe for concurrent use.
+type JobQueue struct {
 	db       *sql.DB
 	inserter *river.Client[*sql.Tx]
 }
 
-// New does not connect to the database.
-func New(db *sql.DB) (*Queue, error) {
+// NewJobQueue does not connect to the database.
+func NewJobQueue(db *sql.DB) (*JobQueue, error) {
 	// A job with a time would wait for the elected leader's scheduler, even if the time has passed.
 	// Workers check the time of available jobs themselves.
 	available := river.HookInsertBeginFunc(func(_ context.Context, job *rivertype.JobInsertParams) error {
@@ -55,11 +56,11 @@ func New(db *sql.DB) (*Queue, error) {
 		return nil
 	})
 	inserter, err := river.NewClient(riverdatabasesql.New(db), &river.Config{Hooks: []rivertype.Hook{available}})
-	return &Queue{db: db, inserter: inserter}, err
+	return &JobQueue{db: db, inserter: inserter}, err
 }
 
 // Add gives a learner a job, unless they have one. Jobs start in the order of their times, and not before them.
-func (q *Queue) Add(ctx context.Context, tx *sql.Tx, learner string, at time.Time) error {
+func (q *JobQueue) Add(ctx context.Context, tx *sql.Tx, learner string, at time.Time) error {
 	_, err := q.inserter.InsertTx(ctx, tx, args{learner}, &river.InsertOpts{
 		ScheduledAt: at,
 		UniqueOpts: river.UniqueOpts{ByArgs: true, ByState: []rivertype.JobState{
@@ -84,8 +85,8 @@ func (j Job) Complete(ctx context.Context, tx *sql.Tx) error {
 	return err
 }
 
-// Workers describes how a process handles jobs.
-type Workers struct {
+// JobWorkers describes how a process handles jobs.
+type JobWorkers struct {
 	Count int
 	// Timeout limits Handle. The jobs of a process that was killed are rescued once it has passed.
 	Timeout time.Duration
@@ -97,7 +98,7 @@ type Workers struct {
 }
 
 // Work handles jobs until ctx ends, and returns unfinished ones to the queue. It fails only if it cannot start.
-func (q *Queue) Work(ctx context.Context, w Workers) error {
+func (q *JobQueue) Work(ctx context.Context, w JobWorkers) error {
 	workers := river.NewWorkers()
 	river.AddWorker(workers, river.WorkFunc(func(jobCtx context.Context, row *river.Job[args]) error {
 		// Snoozing does not count as an attempt, which leaves only crashes.

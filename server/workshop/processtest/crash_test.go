@@ -15,9 +15,9 @@ import (
 	"time"
 
 	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/crowd"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/crowd"
-	. "quorumlab/server/internal/workshop/workshoptest"
 )
 
 func TestMain(m *testing.M) { RunTests(m) }

@@ -12,12 +12,11 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/crowd"
+	"quorumlab/internal/test/simtest"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/crowd"
-	"quorumlab/server/crowd/tamper"
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop/store"
 )
 
 func TestTheServerGradesByReplay(t *testing.T) {
@@ -99,7 +98,7 @@ func TestTamperedRunsAreReplayed_slow(t *testing.T) {
 				t.Fatal(err)
 			}
 		} else {
-			text = tamper.With(rand.New(rand.NewPCG(uint64(11+rotation.Round()), uint64(i))), text)
+			text = crowd.Tamper(rand.New(rand.NewPCG(uint64(11+simtest.Round()), uint64(i))), text)
 		}
 		var refused *crowd.Refused
 		if err := people[i].Send(t.Context(), exercise, text); errors.As(err, &refused) && refused.Status < 500 {

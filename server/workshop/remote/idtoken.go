@@ -1,6 +1,4 @@
-// Package idtoken verifies OpenID Connect ID tokens, for LTI launches and for single sign-on, and binds each one to the
-// browser that asked for it.
-package idtoken
+package remote
 
 import (
 	"context"
@@ -14,6 +12,9 @@ import (
 
 	"github.com/coreos/go-oidc/v3/oidc"
 )
+
+// This file verifies OpenID Connect ID tokens, for LTI launches and for single sign-on, and binds each one to the
+// browser that asked for it.
 
 const (
 	// MaxAge is how long a sign-in can take, and how old a token can be whatever its own expiry.
@@ -68,8 +69,8 @@ func Refuse(reason Reason, format string, args ...any) error {
 	return Refusal{reason, fmt.Errorf(format, args...)}
 }
 
-// Expected is whom a token must come from, and be meant for.
-type Expected struct {
+// ExpectedToken is whom a token must come from, and be meant for.
+type ExpectedToken struct {
 	Issuer, ClientID string
 	Keys             oidc.KeySet
 }
@@ -79,7 +80,7 @@ var algorithms = []string{
 }
 
 // Verify checks everything about a token except its nonce; see [Proof.Check]. Every error is a [Refusal].
-func (e Expected) Verify(ctx context.Context, raw string, now time.Time) (*oidc.IDToken, error) {
+func (e ExpectedToken) Verify(ctx context.Context, raw string, now time.Time) (*oidc.IDToken, error) {
 	// The checks that are skipped here follow below, where each gets its own reason.
 	config := &oidc.Config{SkipIssuerCheck: true, SkipClientIDCheck: true, SupportedSigningAlgs: algorithms}
 	config.Now = func() time.Time { return now }
@@ -112,7 +113,7 @@ func (e Expected) Verify(ctx context.Context, raw string, now time.Time) (*oidc.
 }
 
 // isAudience requires azp if a token has several audiences.
-func (e Expected) isAudience(audience []string, party string) bool {
+func (e ExpectedToken) isAudience(audience []string, party string) bool {
 	for _, client := range audience {
 		if client == e.ClientID {
 			return party == client || party == "" && len(audience) == 1

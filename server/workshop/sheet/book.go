@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"quorumlab/server/internal/safecsv"
+	"quorumlab/internal/readable"
 )
 
 // Book is a gradebook.
@@ -65,7 +65,7 @@ func (b *Book) CSV(w io.Writer) error {
 	for i, r := range b.Rows {
 		lines[i+1] = append(lines[i+1], solutions.cell(r)...)
 	}
-	return safecsv.Write(w, safecsv.Excel, lines...)
+	return readable.WriteCSV(w, readable.Excel, lines...)
 }
 
 // These columns follow the grades, because released scripts find the other columns by position.
@@ -128,5 +128,5 @@ func Table(w io.Writer, rows [][]string) error {
 		}
 		lines = append(lines, line)
 	}
-	return safecsv.Write(w, safecsv.Excel, lines...)
+	return readable.WriteCSV(w, readable.Excel, lines...)
 }

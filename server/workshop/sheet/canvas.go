@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"quorumlab/server/internal/safecsv"
+	"quorumlab/internal/readable"
 )
 
 // canvasIgnored are the headings of the total and the identifiers. Canvas honors “(read only)” only if it finds every
@@ -58,5 +58,5 @@ func (b *Book) Canvas(w io.Writer) error {
 		}
 		lines = append(lines, slices.Concat(line, r.marks(""), r.summary(), r.roster(), solutions.cell(r)))
 	}
-	return safecsv.Write(w, safecsv.Excel, lines...)
+	return readable.WriteCSV(w, readable.Excel, lines...)
 }

@@ -6,8 +6,8 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/safecsv"
+	"quorumlab/internal/readable"
+	"quorumlab/server/workshop/personname"
 )
 
 // Clean makes one line of a cell or a name, and one form of letters that have two (é as one
@@ -31,7 +31,7 @@ func unquote(s string) string {
 	if rest, ok := strings.CutPrefix(s, "'"); ok && counted.MatchString(rest) {
 		return rest
 	}
-	return safecsv.Unguard(s)
+	return readable.UnguardCell(s)
 }
 
 // counted is text that a spreadsheet takes for a number, a date or a time: 007, 1E5, 3/4.

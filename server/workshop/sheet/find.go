@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"quorumlab/server/internal/personname"
+	"quorumlab/server/workshop/personname"
 )
 
 // table is what of a file is about people.

@@ -3,7 +3,7 @@ package sheet
 import (
 	"io"
 
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 )
 
 // The fields of the JSON. They keep their names and meanings; new ones can come.
@@ -75,5 +75,5 @@ func (b *Book) JSON(w io.Writer) error {
 		}
 		book.People = append(book.People, row)
 	}
-	return plainjson.Write(w, book, plainjson.Indented)
+	return readable.WriteJSON(w, book, readable.Indented)
 }

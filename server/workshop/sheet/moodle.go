@@ -5,7 +5,7 @@ import (
 	"io"
 	"slices"
 
-	"quorumlab/server/internal/safecsv"
+	"quorumlab/internal/readable"
 )
 
 // Moodle writes a file for “Import > CSV file” in a gradebook of Moodle, and gives those
@@ -46,7 +46,7 @@ func (b *Book) Moodle(w io.Writer) (without []Row, err error) {
 		person := []string{quote(first), quote(last), Clean(id)}
 		lines = append(lines, slices.Concat(person, r.marks("-"), r.summary(), b.partCells(r), solutions.cell(r))) // "-": no grade
 	}
-	return without, safecsv.Write(w, safecsv.Excel, lines...)
+	return without, readable.WriteCSV(w, readable.Excel, lines...)
 }
 
 // moodle is what a row has in a column by which Moodle finds people.

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/server/internal/personname"
+	"quorumlab/server/workshop/personname"
 )
 
 var (

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/personname"
+	"quorumlab/server/workshop/personname"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/internal/savedtext"
+	"quorumlab/internal/saved"
 )
 
 // kinds are files that people take for a table, by how they begin.
@@ -26,7 +26,7 @@ func decode(data []byte, encoding string) (string, error) {
 			return "", fmt.Errorf("this is %s: open it in a spreadsheet and save it as CSV", kind.what)
 		}
 	}
-	text, err := savedtext.Text(data)
+	text, err := saved.Text(data)
 	switch {
 	case err != nil && mayBeInCodePage(data):
 		return fromCodePage(data, encoding)

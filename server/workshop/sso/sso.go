@@ -12,9 +12,8 @@ import (
 	"github.com/coreos/go-oidc/v3/oidc"
 	"golang.org/x/oauth2"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/remote"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/remote"
 )
 
 // CallbackPath is the redirect URI, under the server's public URL.
@@ -70,11 +69,11 @@ func (p *Provider) discover(ctx context.Context) (*discovered, error) {
 		err = provider.Claims(&config)
 	}
 	if _, other := errors.AsType[*oidc.IssuerMismatchError](err); other {
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "--oidc-issuer: %w", err)
+		return nil, remote.Refuse(remote.Misconfigured, "--oidc-issuer: %w", err)
 	} else if err != nil {
-		return nil, idtoken.Refuse(idtoken.Unreachable, "cannot read the configuration of --oidc-issuer: %w", err)
+		return nil, remote.Refuse(remote.Unreachable, "cannot read the configuration of --oidc-issuer: %w", err)
 	} else if err := remote.CheckURL(config.AuthURL); err != nil {
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "authorization_endpoint: %w", err)
+		return nil, remote.Refuse(remote.Misconfigured, "authorization_endpoint: %w", err)
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -98,7 +97,7 @@ func (p *Provider) config(d *discovered, base string) *oauth2.Config {
 
 // AuthRequest returns where to send a browser. base is the server's public URL. With reauthenticate, the provider
 // asks for credentials even if it remembers an account.
-func (p *Provider) AuthRequest(ctx context.Context, base string, proof idtoken.Proof, reauthenticate bool) (string, error) {
+func (p *Provider) AuthRequest(ctx context.Context, base string, proof remote.Proof, reauthenticate bool) (string, error) {
 	d, err := p.discover(ctx)
 	if err != nil {
 		return "", err
@@ -110,8 +109,8 @@ func (p *Provider) AuthRequest(ctx context.Context, base string, proof idtoken.P
 	return p.config(d, base).AuthCodeURL(proof.State(), options...), nil
 }
 
-// Exchange returns the person for whom a code was issued. Every error is an [idtoken.Refusal].
-func (p *Provider) Exchange(ctx context.Context, base, code string, proof idtoken.Proof, now time.Time) (*Result, error) {
+// Exchange returns the person for whom a code was issued. Every error is an [remote.Refusal].
+func (p *Provider) Exchange(ctx context.Context, base, code string, proof remote.Proof, now time.Time) (*Result, error) {
 	d, err := p.discover(ctx)
 	if err != nil {
 		return nil, err
@@ -121,13 +120,13 @@ func (p *Provider) Exchange(ctx context.Context, base, code string, proof idtoke
 		return nil, p.exchangeRefusal(err)
 	}
 	raw, _ := response.Extra("id_token").(string)
-	token, err := idtoken.Expected{Issuer: p.Issuer, ClientID: p.ClientID, Keys: d.keys}.Verify(ctx, raw, now)
+	token, err := remote.ExpectedToken{Issuer: p.Issuer, ClientID: p.ClientID, Keys: d.keys}.Verify(ctx, raw, now)
 	if err != nil {
 		return nil, err
 	}
 	result := &Result{}
 	if err := token.Claims(&result.Token); err != nil {
-		return nil, idtoken.Refuse(idtoken.Misconfigured, "cannot read the claims: %w", err)
+		return nil, remote.Refuse(remote.Misconfigured, "cannot read the claims: %w", err)
 	} else if err := proof.Check(token.Nonce); err != nil {
 		return nil, err
 	}
@@ -145,12 +144,12 @@ func (p *Provider) exchangeRefusal(err error) error {
 	failure, ok := errors.AsType[*oauth2.RetrieveError](err)
 	switch {
 	case !ok:
-		return idtoken.Refuse(idtoken.Unreachable, "token endpoint: %w", err)
+		return remote.Refuse(remote.Unreachable, "token endpoint: %w", err)
 	case failure.Response.StatusCode >= http.StatusInternalServerError:
-		return idtoken.Refuse(idtoken.Unreachable, "the token endpoint responded with %s", failure.Response.Status)
+		return remote.Refuse(remote.Unreachable, "the token endpoint responded with %s", failure.Response.Status)
 	case failure.ErrorCode == "invalid_grant":
-		return idtoken.Refuse(idtoken.Expired, "the provider refused the code as expired or used (invalid_grant)")
+		return remote.Refuse(remote.Expired, "the provider refused the code as expired or used (invalid_grant)")
 	}
-	return idtoken.Refuse(idtoken.Misconfigured, "the token endpoint responded with %s, error %q; check the client ID and secret",
+	return remote.Refuse(remote.Misconfigured, "the token endpoint responded with %s, error %q; check the client ID and secret",
 		failure.Response.Status, failure.ErrorCode)
 }

@@ -12,9 +12,8 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/remote"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/remote"
 )
 
 // userInfoTimeout is short, because a sign-in continues without the response.
@@ -32,7 +31,7 @@ func (r *Result) readUserInfo(ctx context.Context, d *discovered, access *oauth2
 	case about == "":
 		r.UserInfoProblem = "UserInfo was ignored, because its claim sub is missing or is not a string"
 	case about != subject:
-		return idtoken.Refuse(idtoken.Untrusted, "the claim sub of UserInfo differs from that of the ID token")
+		return remote.Refuse(remote.Untrusted, "the claim sub of UserInfo differs from that of the ID token")
 	default:
 		r.UserInfo = claims
 	}

@@ -4,10 +4,10 @@ import (
 	"context"
 	"database/sql"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workshopstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workshopstore"
 )
 
 // backfill computes the columns that a migration cannot compute in SQL. It resumes after a crash.

@@ -9,8 +9,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/internal/datadir"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Backup writes a consistent copy of the database to a file that does not exist yet.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // sqliteFile returns the content of a database file after running a statement on it.

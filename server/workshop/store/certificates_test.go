@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 func TestMigrationFindsTypedNamesInTheHistory(t *testing.T) {

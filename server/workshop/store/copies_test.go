@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 const replacedName = sqldb.SqliteName + ".20261221-091500"

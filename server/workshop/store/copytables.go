@@ -8,8 +8,8 @@ import (
 	"math/big"
 	"strings"
 
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // batchBytes limits the size of one INSERT statement of a copy.

@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
 )
 
 // expectOnDisk checks the raw bytes of the database file and its log while the store is open.

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
 )
 
 // TestExampleRoom fills a folder with a workshop in full swing, for the pictures of the

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func TestASubmissionAndItsJobCommitTogether(t *testing.T) {

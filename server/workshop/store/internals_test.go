@@ -1,8 +1,8 @@
 package store_test
 
 import (
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // dbOf returns a store's database. With a test file in package store, Go would compile every package that imports it again.

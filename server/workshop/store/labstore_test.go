@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 func TestOnlyUnusedLabsArePruned(t *testing.T) {

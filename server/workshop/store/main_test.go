@@ -3,7 +3,7 @@ package store_test
 import (
 	"testing"
 
-	"quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/workshoptest"
 )
 
 func TestMain(m *testing.M) { workshoptest.RunTests(m) }

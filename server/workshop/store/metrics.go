@@ -4,9 +4,9 @@ import (
 	"context"
 	"math"
 
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Metrics is a [metrics.StateFunc].

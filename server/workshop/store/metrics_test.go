@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/queuestore"
 )
 
 // scrape returns the series of a store, without the prefix of their names.

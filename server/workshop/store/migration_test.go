@@ -9,9 +9,9 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func TestMigrationWritesABackupFirst(t *testing.T) {

@@ -10,10 +10,10 @@ import (
 	"os"
 	"path/filepath"
 
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/internal/datadir"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 var errTargetHasData = errors.New("the target already has data. Move to an empty database or directory")

@@ -8,12 +8,12 @@ import (
 	"sync"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func TestAFailedMoveCanBeRepeated(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/signinstore"
 )
 
 func TestLearnersCannotHideBehindInvisibleCharacters(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func TestMigratingPostgres(t *testing.T) {

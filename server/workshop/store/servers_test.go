@@ -9,14 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/pgtest"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/web"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/pgtest"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/server/site"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/web"
 )
 
 func TestEveryServersSetupLinkWorksUntilOneIsUsed(t *testing.T) {

@@ -3,9 +3,9 @@ package store_test
 import (
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/signinstore"
 )
 
 // TestSessions: somebody has so many at the most, and the oldest end.

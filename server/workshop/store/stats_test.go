@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 // TestSame shows runs with the same commands and pauses side by side, and no others.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func TestQuotas(t *testing.T) {

@@ -1,8 +1,3 @@
-// Package store opens the workshop database, on SQLite or PostgreSQL, and backs it up, restores it and moves it.
-//
-// Each topic has a package below this one, with its own queries. A change that spans topics commits once: the topic
-// that starts it opens the transaction, and passes it to the others. Code above the store never sees a transaction or
-// SQL, so every lock is taken in these packages, in the order that package sqldb states.
 package store
 
 import (
@@ -13,21 +8,21 @@ import (
 	"path/filepath"
 	"time"
 
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop/store/correctionstore"
-	"quorumlab/server/internal/workshop/store/erasurestore"
-	"quorumlab/server/internal/workshop/store/examstore"
-	"quorumlab/server/internal/workshop/store/gradestore"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/store/livestore"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/store/peoplestore"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workshopstore"
-	"quorumlab/server/internal/workshop/store/workstore"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store/correctionstore"
+	"quorumlab/server/workshop/store/erasurestore"
+	"quorumlab/server/workshop/store/examstore"
+	"quorumlab/server/workshop/store/gradestore"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/store/livestore"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/store/peoplestore"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workshopstore"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 // Store has one field for each topic of a database. It is safe for concurrent use.

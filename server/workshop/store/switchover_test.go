@@ -7,10 +7,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"quorumlab/server/internal/pgtest"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/test/pgtest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store"
 )
 
 // The old primary keeps running and accepts reads, so no connection breaks.

@@ -4,9 +4,9 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/store/livestore"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/store/livestore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // On PostgreSQL, a write that waits for the whole workshop also blocks every write that arrives after it.

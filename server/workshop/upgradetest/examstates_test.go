@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 // Before database 16, an exam was open once it was added, and anyone who had joined could start it.

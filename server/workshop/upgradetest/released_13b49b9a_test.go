@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/store"
 )
 
 const sampleOf13b49b9a = "testdata/13b49b9a/"

@@ -9,12 +9,11 @@ import (
 	"time"
 
 	"quorumlab/internal/test/built"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store"
 )
 
 const sampleOf41589f08 = "testdata/41589f08/"
@@ -95,9 +94,9 @@ func TestCorrectionsOf41589f08CanBeUndone(t *testing.T) {
 
 // The sample has no lab of its own, so these replays also show that the server finds it among the released ones.
 func TestRunsOf41589f08AreReplayed_slow(t *testing.T) {
-	source := &labsource.Source{File: built.Path(t, "lab.wasm")}
-	options := verifier.Options{Replays: 1, Engine: "wazero", Timeout: grading.DefaultGradingTimeout}
-	grader := verifier.Start(t.Context(), source, nil, nil, options, Discard)
+	source := &course.LabSource{File: built.Path(t, "lab.wasm")}
+	options := grading.VerifierOptions{Replays: 1, Engine: "wazero", Timeout: grading.DefaultGradingTimeout}
+	grader := grading.StartVerifier(t.Context(), source, nil, nil, options, Discard)
 	NoError(t, grader.Wait(t.Context()))
 
 	onBothSamples(t, func(t *testing.T, s *store.Store, owner *browser) {
@@ -130,7 +129,7 @@ func TestRunsOf41589f08AreReplayed_slow(t *testing.T) {
 }
 
 // replayStoredRuns grades every submission again, compares the results with the stored ones, and returns their number.
-func replayStoredRuns(t *testing.T, s *store.Store, grader *verifier.Verifier) (runs int) {
+func replayStoredRuns(t *testing.T, s *store.Store, grader *grading.Verifier) (runs int) {
 	type outcome struct {
 		Passed       bool
 		Points, Of   int

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/edition"
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/edition"
+	"quorumlab/server/workshop/store"
 )
 
 const sampleOfE017a490 = "testdata/e017a490/"

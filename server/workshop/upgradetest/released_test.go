@@ -17,13 +17,13 @@ import (
 	"testing"
 	"time"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/web"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func TestMain(m *testing.M) { RunTests(m) }

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 const twoPeople = "sure=1&text=Name,ID number,Group\nAna Bell,1,Red\nBen Cole,2,Blue"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 func examKeys(c *Course) (keys []string) {

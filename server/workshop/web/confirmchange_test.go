@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 func TestNoFormLowersAGradeWithoutAsking(t *testing.T) {

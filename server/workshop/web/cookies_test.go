@@ -6,8 +6,8 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func TestCookiesAreSecureWheneverTheBrowserUsesHTTPS(t *testing.T) {

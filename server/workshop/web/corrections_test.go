@@ -14,14 +14,14 @@ import (
 	"time"
 
 	"quorumlab/grader"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/sheet"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/sheet"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/web/handler"
 )
 
 const noticesRoute = "GET /api/v1/class/corrections"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 var (

@@ -7,9 +7,9 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/workweb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/workweb"
 )
 
 const ClosedCacheLife = closedCacheLife

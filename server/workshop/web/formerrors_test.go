@@ -8,7 +8,7 @@ import (
 
 	"golang.org/x/net/html"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 // tags returns the start tags of a page that have all the given attributes, each as "name" or "name=value".

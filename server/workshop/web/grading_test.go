@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 func TestPartialCreditIsASetting(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 func TestGroupFiltersAndDates(t *testing.T) {

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/exercises"
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/course/exercises"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 func TestLearnersGetDifferentIncidents(t *testing.T) {

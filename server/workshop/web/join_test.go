@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store/signinstore"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/store/signinstore"
 )
 
 func TestJoiningARoster(t *testing.T) {

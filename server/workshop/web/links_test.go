@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/server"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/web"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/web"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // deployed serves the town on a machine whose network address is 192.168.7.9.

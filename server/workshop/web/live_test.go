@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/live"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web/liveweb"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/live"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/web/liveweb"
 )
 
 const someID, anotherID = "0123456789abcdef", "fedcba9876543210"

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 // modelCorrection is a draft until it is applied. Undoing or discarding it removes it from the model.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 // erase replaces a person by a new one with the same name, who inherits only a roster entry and its used attempts.

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 // decidedWork is what "decline" and "late" cover: everything since the deadline that the run missed.

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 // The model of a sealed task knows what really happened to each command, which the server can only infer.
@@ -42,11 +42,11 @@ type (
 func TestRandomSealedExam(t *testing.T) { randomSealedExams(t, 0, 2) }
 
 func TestRandomSealedExams_slow(t *testing.T) {
-	from, to := rotation.Seeds(2, 8, 40)
+	from, to := simtest.Seeds(2, 8, 40)
 	happened := randomSealedExams(t, from, to)
 	t.Log("events:", happened)
 	for _, event := range strings.Fields("main behind fork held illicit flagged accept decline restore reopen") {
-		if happened[event] == 0 && rotation.Round() == 0 {
+		if happened[event] == 0 && simtest.Round() == 0 {
 			t.Errorf("no exam had the event %q", event)
 		}
 	}

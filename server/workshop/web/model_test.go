@@ -9,11 +9,11 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/exercises"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/test/simtest"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 // The model shares no grading or identity code with the server.
@@ -67,13 +67,13 @@ var modelItems = [...]string{ExerciseA, ExerciseB, ExamTask}
 func TestRandomTerm(t *testing.T) { randomTerms(t, 0, 1) }
 
 func TestRandomTerms_slow(t *testing.T) {
-	from, to := rotation.Seeds(1, 3, 10)
+	from, to := simtest.Seeds(1, 3, 10)
 	happened := randomTerms(t, from, to)
 	t.Log("events:", happened)
 	for _, event := range strings.Fields("start refused pause resume extend end reopen finish closing time " +
 		"accept late decline erase-attempts copy resend confirmed " +
 		"correct-version correct-credit correct-step correct-omit undo-correction interrupt crash") {
-		if happened[event] == 0 && rotation.Round() == 0 { // other seeds need not have every event
+		if happened[event] == 0 && simtest.Round() == 0 { // other seeds need not have every event
 			t.Errorf("no term had the event %q", event)
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop/store"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop/store"
 )
 
 // storedValues returns the values in a data directory, regardless of the order of rows.

@@ -13,10 +13,10 @@ import (
 
 	"golang.org/x/net/html"
 
-	"quorumlab/server/internal/safecsv"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/readable"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/signinstore"
 )
 
 // names are what people type, and what is kept of it.
@@ -120,7 +120,7 @@ func TestNamesAreText(t *testing.T) {
 			}
 			found := form == "moodle.csv" // it has those alone who are on a class list
 			for _, cell := range slices.Concat(rows...) {
-				found = found || safecsv.Unguard(cell) == name.kept
+				found = found || readable.UnguardCell(cell) == name.kept
 				if strings.IndexAny(cell, "=+-@\t\r") == 0 {
 					t.Errorf("%s: a spreadsheet computes %q", form, cell)
 				}

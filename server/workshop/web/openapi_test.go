@@ -21,13 +21,13 @@ import (
 	"go.yaml.in/yaml/v4"
 
 	"quorumlab/grader"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/judge"
-	"quorumlab/server/verdict"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // description is server/openapi.yaml. Its schemas are JSON Schema, as OpenAPI 3.1 has it.
@@ -159,7 +159,7 @@ func refusing(_ context.Context, _ string, _ *workshop.Edition, decode func() (*
 		return nil, refusals[rec.Seed-1]
 	}
 	sum := strings.Repeat("a", 64)
-	return judge.Verdict{ExerciseSHA256: sum, Lab: sum, EventsSHA256: sum, Verdict: grader.Verdict{
+	return engine.Verdict{ExerciseSHA256: sum, Lab: sum, EventsSHA256: sum, Verdict: grader.Verdict{
 		Par: grader.Par{Commands: 1}, Steps: []grader.StepReport{{State: grader.Passed, Seen: "x"}, {}}, Violations: []grader.Violation{{Text: "x"}},
 	}}, nil
 }
@@ -380,7 +380,7 @@ func (d *description) check(route string, w *httptest.ResponseRecorder) (answer 
 func TestSchemasHaveEveryField(t *testing.T) {
 	d := readDescription(t)
 	for name, of := range map[string]any{
-		"Recording": recording.Recording{}, "World": recording.World{}, "Verdict": judge.Verdict{}, "Step": grader.StepReport{}, "News": workshop.News{},
+		"Recording": recording.Recording{}, "World": recording.World{}, "Verdict": engine.Verdict{}, "Step": grader.StepReport{}, "News": workshop.News{},
 		"World/properties/machines/items": recording.Machine{}, "World/properties/tls": recording.TLS{}, "Recording/properties/exercise": recording.Exercise{},
 		"Verdict/properties/par": grader.Par{}, "Verdict/properties/violations/items": grader.Violation{},
 	} {

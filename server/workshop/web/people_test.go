@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
 )
 
 // TestAFullWorkshop takes no class list, and says why.

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"testing"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 func TestCopiedRunsOfAProgram(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 const reportRoute = "GET /my/reports/" + ExerciseA

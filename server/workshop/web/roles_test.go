@@ -11,13 +11,13 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/sheet"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/sheet"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web"
 )
 
 // The columns of the table below. Whoever runs the server is in none: they work by

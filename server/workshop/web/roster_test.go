@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 const rosterPath = "/people/roster"

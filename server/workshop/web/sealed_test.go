@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web"
 )
 
 const sealedSettings = "sealed=1&withhold-exam=1&" + examSettings

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func TestLiveTeachingAcrossServers(t *testing.T) {

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/web/handler"
 	"quorumlab/server/site"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // maxAssetCache bounds the memory for other sites' assets, in bytes.

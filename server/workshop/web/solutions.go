@@ -9,10 +9,10 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/server/internal/offline"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/site"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // Closing removes from the public site the solutions of the exercises that a running workshop has. Its learners get them
@@ -42,7 +42,7 @@ const (
 )
 
 func (c *Closing) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	if offline.IsSolutionsPack(r.URL.Path) {
+	if site.IsSolutionsPack(r.URL.Path) {
 		c.servePack(w, r)
 		return
 	}

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/web"
 )
 
 // TestClosedSolutions: while a workshop runs, the public site has none of its solutions, at whatever address.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 func TestStatisticsCountLearnersAtRealSteps(t *testing.T) {

@@ -18,17 +18,17 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/grader"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/crowd"
+	"quorumlab/internal/test/simtest"
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/crowd/tamper"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/web"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/judge"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/web"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // tamperers is how many learners share the mutations, so that each stays below the limit on submissions.
@@ -41,7 +41,7 @@ type credulous struct{}
 
 func (credulous) Ready(context.Context, string) error { return nil }
 
-func (credulous) Replay(_ context.Context, rec *recording.Recording, opts host.Options) (*host.Result, error) {
+func (credulous) Replay(_ context.Context, rec *recording.Recording, opts engine.Options) (*engine.Result, error) {
 	for _, line := range []string{
 		`{"t":0,"type":"exercise","id":0,"title":"Kill","steps":[{"id":"down","title":"Down","points":1}]}`,
 		`{"t":1,"type":"step","step":"down","state":"passed","at":1}`,
@@ -49,11 +49,11 @@ func (credulous) Replay(_ context.Context, rec *recording.Recording, opts host.O
 	} {
 		opts.OnEvent([]byte(line))
 	}
-	return &host.Result{Lab: rec.Lab, Ticks: rec.Ticks}, nil
+	return &engine.Result{Lab: rec.Lab, Ticks: rec.Ticks}, nil
 }
 
 func TestTamperedRecordings(t *testing.T) {
-	if rotation.Round() > 0 {
+	if simtest.Round() > 0 {
 		submitMutations(t, 10_000)
 	} else {
 		submitMutations(t, 1000)
@@ -70,13 +70,13 @@ func submitMutations(t *testing.T, mutations int) {
 		t.Fatal(err)
 	}
 	sha := strings.Repeat("a", 64)
-	known := func(lab string) ([]judge.Exercise, error) {
+	known := func(lab string) ([]engine.Exercise, error) {
 		if lab != strings.Repeat("b", 64) {
 			return nil, errors.New("another lab")
 		}
-		return []judge.Exercise{{SHA256: sha, JSON: []byte(thatSpec), Spec: spec}}, nil
+		return []engine.Exercise{{SHA256: sha, JSON: []byte(thatSpec), Spec: spec}}, nil
 	}
-	replays := judge.New(credulous{}, known, judge.Limits{})
+	replays := verify.New(credulous{}, known, verify.Limits{})
 	server := tamperedRoom(t, func(ctx context.Context, _ string, _ *workshop.Edition, decode func() (*recording.Recording, error)) (any, error) {
 		rec, err := decode()
 		if err != nil {
@@ -108,8 +108,8 @@ func submitMutations(t *testing.T, mutations int) {
 		}
 		all.Go(func() {
 			for i := n; i < mutations; i += tamperers {
-				chance := rand.New(rand.NewPCG(uint64(7+rotation.Round()), uint64(i)))
-				text := tamper.With(chance, honest)
+				chance := rand.New(rand.NewPCG(uint64(7+simtest.Round()), uint64(i)))
+				text := crowd.Tamper(chance, honest)
 				status, err := handedIn(ctx, server, l, text)
 				if status != http.StatusAccepted && (status < 400 || status >= 500) {
 					t.Errorf("mutation %d: %d (%v)\n%.500s", i, status, err, text)

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	. "quorumlab/server/internal/workshop/workshoptest"
+	. "quorumlab/internal/test/workshoptest"
 )
 
 // TestARunGoesOn on the server input by input, and on another device from there.

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
+	. "quorumlab/internal/test/workshoptest"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/workweb"
-	. "quorumlab/server/internal/workshop/workshoptest"
-	"quorumlab/server/verdict"
+	"quorumlab/server/verify/verdict"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/workweb"
 )
 
 // TestAWorkshop goes from the first link to the gradebook.

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"strings"
 
-	"quorumlab/server/internal/console"
-	"quorumlab/server/internal/datadir"
+	"quorumlab/internal/console"
+	"quorumlab/internal/datadir"
 )
 
 // urlFile, in the data directory, tells `class link` the URL of the server that last used the directory.

@@ -1,10 +1,10 @@
 package workshopserver
 
 import (
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // modulesOf returns the modules that a workshop can assign.

@@ -9,9 +9,9 @@ import (
 
 	"go.yaml.in/yaml/v4"
 
-	"quorumlab/content"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/internal/course/content"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // readingsOf returns the lessons that a workshop may name, and a function that returns a lesson's marked questions.

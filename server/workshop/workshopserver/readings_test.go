@@ -5,10 +5,10 @@ import (
 	"slices"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/workshop/web/handler"
-	. "quorumlab/server/internal/workshop/workshoptest"
+	"quorumlab/internal/course/content"
+	. "quorumlab/internal/test/workshoptest"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func TestReadingsMatchTheRenderedLessons(t *testing.T) {

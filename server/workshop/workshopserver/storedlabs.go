@@ -14,11 +14,11 @@ import (
 	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/gzip"
 
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/labs"
+	"quorumlab/internal/datadir"
+	"quorumlab/server/engine"
 	"quorumlab/server/released"
 	"quorumlab/server/site"
+	"quorumlab/server/workshop/store"
 )
 
 // maxLabBytes bounds what `class add-lab` decompresses.
@@ -26,7 +26,7 @@ const maxLabBytes = 256 << 20
 
 // syncLabs makes the database hold the current lab, the site's lab (which differs with --lab)
 // and every lab that a workshop uses, and no others. It logs the labs that are unavailable.
-func syncLabs(ctx context.Context, store *store.Store, current labs.Lab, files *site.Site, log *slog.Logger) error {
+func syncLabs(ctx context.Context, store *store.Store, current engine.Lab, files *site.Site, log *slog.Logger) error {
 	embedded := files.List.Lab
 	if err := store.Labs.PruneLabs(ctx, current.SHA256, embedded.SHA256); err != nil {
 		return err

@@ -14,24 +14,23 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
-	"quorumlab/server/internal/course"
-	"quorumlab/server/internal/edition"
-	"quorumlab/server/internal/labsource"
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/sso"
-	"quorumlab/server/internal/verifier"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/lms"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/web"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/labs"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/engine"
 	"quorumlab/server/site"
 	"quorumlab/server/site/build"
+	"quorumlab/server/site/course"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/edition"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/lms"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/sso"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/web"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // FirstInstructor is whom the first link is for.
@@ -52,7 +51,7 @@ type Server struct {
 	Mount func(*echo.Echo)
 
 	files   *site.Site
-	lab     labs.Lab
+	lab     engine.Lab
 	known   *course.Known
 	link    string        // to choose the first password; empty if somebody has one
 	base    chan string   // receives the server's URL
@@ -122,7 +121,7 @@ func Open(ctx context.Context, dir, database string, log *slog.Logger) (*Server,
 
 // Start prepares the workshop pages, and grades submissions until ctx ends.
 func (r *Server) Start(
-	ctx context.Context, source *labsource.Source, own *course.Custom, files *site.Site, compiled *verifier.Verifier,
+	ctx context.Context, source *course.LabSource, own *course.Custom, files *site.Site, compiled *grading.Verifier,
 ) error {
 	current, err := source.Current()
 	if err != nil {
@@ -248,7 +247,7 @@ func (r *Server) prepare(ctx context.Context) error {
 	if err := syncLabs(ctx, r.Store, r.lab, r.files, r.log); err != nil {
 		return err
 	}
-	err := r.Store.Labs.AddServed(ctx, verifier.ServedVersions(r.known, r.lab.SHA256))
+	err := r.Store.Labs.AddServed(ctx, grading.ServedVersions(r.known, r.lab.SHA256))
 	if errors.Is(err, sqldb.ErrDiskFull) { // staff need a running server to make room
 		r.log.Warn("cannot record the versions of the exercises", "error", err.Error())
 	} else if err != nil {

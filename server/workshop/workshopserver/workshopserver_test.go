@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 // TestAWorkshopHasTheTasksOfTodaysExam, and none that it had earlier.

@@ -24,13 +24,13 @@ export interface Script {
   readonly endTicks?: number;
 }
 
-/** Ten minutes for a line and a minute for the rest, as in server/play. */
+/** Ten minutes for a line and a minute for the rest, as in server/engine. */
 export const patience = { bootTicks: 120 * TICKS_PER_SECOND, lineTicks: 600 * TICKS_PER_SECOND, graceTicks: 60 * TICKS_PER_SECOND } as const;
 
 /** What ended an attempt before its time: the world was not ready, or a line (by its index) did not end. */
 export type Early = { readonly late: true } | { readonly stuck: number };
 
-/** One world with somebody typing, tick for tick as server/play does. Whoever makes one tells it what happens. */
+/** One world with somebody typing, tick for tick as server/engine does. Whoever makes one tells it what happens. */
 export abstract class Attempt {
   readonly inputs: StampedInput[] = [];
   protected ready = false;

@@ -1,6 +1,6 @@
 /**
  * A checkpoint is a simulation between two calls, from which another instance of the lab can continue.
- * server/internal/checkpoint uses the same format, so a checkpoint from one host works in the other.
+ * server/engine/checkpoint uses the same format, so a checkpoint from one host works in the other.
  */
 
 export interface Checkpoint {

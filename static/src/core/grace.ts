@@ -1,7 +1,7 @@
 /**
  * The time that the steps of an exercise may still need when its run is given away:
  * what has to hold is still holding, and a cluster that was healed is not whole at
- * once. `quorumlab play` gives as much (server/play), so that both are judged alike.
+ * once. `quorumlab play` gives as much (server/engine), so that both are judged alike.
  */
 
 import type { Event } from "./event.ts";

@@ -1,7 +1,7 @@
 /**
  * Host runs one world: an instance of lab.wasm with its clock, its chance and
  * the events it has emitted. It is synchronous and knows neither page nor
- * Worker. server/host is the same in Go; both give the same event hash for the
+ * Worker. server/engine is the same in Go; both give the same event hash for the
  * same lab, seed and inputs.
  */
 

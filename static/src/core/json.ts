@@ -6,7 +6,7 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
  * space, names in the order of their code points, numbers as ECMAScript writes
  * them, nothing escaped that need not be except U+2028 and U+2029. It is what
  * Go's encoding/json makes of a decoded value without HTML escapes
- * (server/host/canonical.go). Absent (undefined) members are left out.
+ * (server/engine/canonical.go). Absent (undefined) members are left out.
  */
 export function canonicalJson(value: Json): string {
   if (typeof value === "string") {

@@ -1,4 +1,4 @@
-/** Judges what clients of single keys were told, as server/prove does with porcupine; testdata of the two is shared. */
+/** Judges what clients of single keys were told, as server/verify/prove does with porcupine; testdata of the two is shared. */
 
 /** One put or one linearizable get of a key. Times are microseconds of virtual time. */
 export interface Operation {

@@ -2,7 +2,7 @@
 
 import type { AlertEvent, ScrapeEvent } from "./event.ts";
 
-/** The scrape interval of lab/internal/monitor. */
+/** The scrape interval of lab/observe/monitor. */
 export const SCRAPE_MICROS = 2_000_000;
 
 export interface Point {

@@ -11,7 +11,7 @@ export interface Personal {
  * personal follows from an exercise's id and the id of who does it, here as in
  * package exercises: SHA-256 of both with a line end between; its first four
  * bytes (big endian) modulo the number of variants are the variant, and the
- * four after them and one are the seed. exercises/testdata/personal.json holds
+ * four after them and one are the seed. internal/course/exercises/testdata/personal.json holds
  * vectors for both. An empty id gets the first variant and seed 1.
  */
 export function personal(exercise: string, who: string, variants: number): Personal {

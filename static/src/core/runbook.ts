@@ -1,6 +1,6 @@
 /**
  * A runbook in the page: one script against one seed of an incident. It is
- * what server/runbook does, by the same rules: what it is held to, how long
+ * what server/operate/runbook does, by the same rules: what it is held to, how long
  * lines may take, how long the end may be waited for.
  */
 

@@ -1,4 +1,4 @@
-/** Site names and times as people type them. internal/sitespec/typed.go has the same rules. */
+/** Site names and times as people type them. internal/layout/sitespec/typed.go has the same rules. */
 
 /** Returns the name of a site as the lab writes it: "São Paulo" is "sao-paulo". The result can be invalid. */
 export function siteName(typed: string): string {

@@ -50,7 +50,7 @@ export interface Mark {
 
 /**
  * The latencies above which a chart is slow, in seconds. The disk limits are from etcd's FAQ, the next two from the
- * alert rules (lab/internal/monitor), and the last is where an incident's users complain (wasm/incident.go).
+ * alert rules (lab/observe/monitor), and the last is where an incident's users complain (wasm/incident.go).
  */
 export const SLOW: Readonly<Partial<Record<Chart, number>>> = {
   fsync: 0.01,

@@ -1,7 +1,7 @@
 /**
  * The world's side of wasi_snapshot_preview1: what a wasip1 program needs to
  * tell time, wait, draw chance, write its last words and end; nothing else.
- * server/host/wasi.go answers identically, errno for errno. An address outside
+ * server/engine/wasi.go answers identically, errno for errno. An address outside
  * the memory traps in both.
  */
 

@@ -1,6 +1,6 @@
 /**
  * Runs simulations for `--engine node` of `quorumlab serve`, `grader` and `up`, one at a time.
- * server/internal/nodehost starts this process and enforces its limits.
+ * server/engine starts this process and enforces its limits.
  *
  * Each frame on standard input is a 32-bit little-endian length and that many bytes: first lab.wasm, then Requests
  * as a line of JSON, followed by one line of canonical JSON per input. Each gets one Reply on standard output: a line of

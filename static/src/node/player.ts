@@ -1,11 +1,11 @@
 /**
- * Plays attempts at exercises in V8, tick for tick as server/play does under
+ * Plays attempts at exercises in V8, tick for tick as server/engine does under
  * wazero, so that both have the same events:
  *
  *   node player.js LAB.WASM
  *
  * It prints {"lab":…}, the hash of the lab, and then answers each line of its
- * standard input, a Job, by one line, an Answer. server/play/processes.go is
+ * standard input, a Job, by one line, an Answer. server/engine/play_processes.go is
  * the other side. Jobs that follow each other and differ only in what is typed
  * share one world until its exercise stands: a third of all work.
  */

@@ -1,4 +1,4 @@
-/** The files of this version of the site. server/internal/offline has the same types, and writes them into sw.js. */
+/** The files of this version of the site. server/site has the same types, and writes them into sw.js. */
 
 export interface Hashed {
   readonly url: string;

@@ -85,7 +85,7 @@ export class Hero {
       }
     });
     const { world } = config;
-    this.lab.runs.start({ world, seed: this.prelude.seedOf(world) ?? 2 }); // the seed of server/site/prelude
+    this.lab.runs.start({ world, seed: this.prelude.seedOf(world) ?? 2 }); // the seed of server/site/kit
     const stop = effect(() => {
       if (this.lab.version.value > 0 && this.lab.state.ready) {
         drawn?.remove();

@@ -1,4 +1,4 @@
-/** Turns a user's file into text, as `internal/savedtext` does: UTF-8, or UTF-16 with a byte order mark. */
+/** Turns a user's file into text, as `internal/saved` does: UTF-8, or UTF-16 with a byte order mark. */
 
 const UTF16_MARKS: Readonly<Record<string, string>> = { "255,254": "utf-16le", "254,255": "utf-16be" };
 const HEAD_BYTES = 512;

@@ -12,7 +12,7 @@ import { downloadWasm } from "../download/wasm.ts";
 const QUICK_MILLIS = 3_000;
 const PATIENCE_MILLIS = 300;
 
-/** A checkpoint at the first prompt, made when the site is built (server/site/prelude). */
+/** A checkpoint at the first prompt, made when the site is built (server/site/kit). */
 export interface Image extends Checkpoint {
   /** The SHA-256 of its lab. */
   readonly lab: string;

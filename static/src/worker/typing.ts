@@ -1,4 +1,4 @@
-/** Decides at which ticks the blocks of a lesson are typed while a step is restored. It follows server/play. */
+/** Decides at which ticks the blocks of a lesson are typed while a step is restored. It follows server/engine. */
 
 import { patience } from "../core/attempt.ts";
 import { TICKS_PER_SECOND } from "../core/recording.ts";

@@ -238,7 +238,7 @@ test("moodle: a course goes from registration to grades in the LMS, across an ou
   assert.equal(await instructor.getByText("Grades are waiting").count(), 0);
 });
 
-/** Grading and outages look the same in a browser for both LMSs. server/internal/workshop/lms tests them on each. */
+/** Grading and outages look the same in a browser for both LMSs. server/workshop/lms tests them on each. */
 test("canvas: under a subpath, a course goes from registration to a grade in the LMS", installed, async (t) => {
   const setting = await setUp(t, "canvas", "/labs/etcd");
   const { instructor, learner } = await launchBothRoles(setting);

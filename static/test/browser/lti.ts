@@ -109,7 +109,7 @@ export class Tool {
 
 export type Mode = "moodle" | "canvas";
 
-/** The platform of server/internal/lti/ltitest, whose doc.go describes its pages. */
+/** The platform of internal/test/ltitest, whose doc.go describes its pages. */
 export class FakeLms {
   private constructor(
     readonly url: string,

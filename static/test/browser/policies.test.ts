@@ -10,7 +10,7 @@ import type { Page } from "playwright-core";
 import { browserFor, newContext } from "./chromium.ts";
 import { Host } from "./visit.ts";
 
-const TABLE = "server/internal/sitecheck/testdata/policies.txt";
+const TABLE = "server/site/sitecheck/testdata/policies.txt";
 const ORIGIN = "http://lab.school.localhost:8080";
 
 const host = new Host(`${process.cwd()}/dist/site`);

@@ -6,7 +6,7 @@ import { Samples } from "./samples.ts";
 import { Visit } from "./visit.ts";
 import { ignoreComplaints, verified, WorkshopServer } from "./workshop.ts";
 
-const DATABASE = "server/internal/workshop/upgradetest/testdata/13b49b9a/class.sqlite";
+const DATABASE = "server/workshop/upgradetest/testdata/13b49b9a/class.sqlite";
 const LEARNER_BETA = "/join/vxdru6j2zgtkkw2wfqftt3g6h5";
 const visit = new Visit();
 

@@ -7,7 +7,7 @@ import { eventsOf, Samples } from "./samples.ts";
 import { site, Visit } from "./visit.ts";
 import { ignoreComplaints, savedRun, verified, WorkshopServer } from "./workshop.ts";
 
-const DATABASE = "server/internal/workshop/upgradetest/testdata/77b16443/class.sqlite";
+const DATABASE = "server/workshop/upgradetest/testdata/77b16443/class.sqlite";
 const LEARNER_FOUR = "/join/ejfkfcbvsms5aprbansuoflt3t";
 const RUN = "run-with-events.quorumlab.jsonl.gz";
 const visit = new Visit();

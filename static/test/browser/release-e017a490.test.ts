@@ -7,7 +7,7 @@ import { Samples } from "./samples.ts";
 import { inBothThemes, site, Visit } from "./visit.ts";
 import { ignoreComplaints, verified, WorkshopServer } from "./workshop.ts";
 
-const DATABASE = "server/internal/workshop/upgradetest/testdata/e017a490/class.sqlite";
+const DATABASE = "server/workshop/upgradetest/testdata/e017a490/class.sqlite";
 const LEARNER_BETA = "/join/u66e7fjitq5rjh2s3vyzscw5he";
 const LEARNER_GAMMA = "/join/j66j7or64snd23uxk74pxco4zz";
 const WORKSHOP = "/class/w/76ne4g7exbu6sdrv";

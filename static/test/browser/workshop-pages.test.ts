@@ -17,7 +17,7 @@ const fill = (label: string, text: string) => visit.page.getByLabel(label).last(
 /** Starts a server with the workshop that release c7c4cfd saved. */
 async function startServer(scope: Scope): Promise<WorkshopServer> {
   const server = new WorkshopServer(scope);
-  server.admin("restore", "server/internal/workshop/upgradetest/testdata/c7c4cfd/class.sqlite");
+  server.admin("restore", "server/workshop/upgradetest/testdata/c7c4cfd/class.sqlite");
   await server.start();
   return server;
 }
@@ -113,7 +113,7 @@ test("every workshop page is accessible and fits a phone", async (t) => {
   await page.getByRole("row", { name: "Ayşe Yılmaz New" }).waitFor();
   await inspect("roster-decoded");
   await follow("Cancel");
-  await page.getByLabel("Excel or CSV file").setInputFiles("server/internal/workshop/sheet/testdata/list.xlsx");
+  await page.getByLabel("Excel or CSV file").setInputFiles("server/workshop/sheet/testdata/list.xlsx");
   await press("Preview import");
   await inspect("roster");
   await press("Import");

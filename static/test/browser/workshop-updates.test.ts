@@ -31,7 +31,7 @@ const { QUORUMLAB_LAB = "dist/lab.wasm" } = process.env;
 const unreleased = Buffer.concat([readFileSync(QUORUMLAB_LAB), Buffer.from("\x00\x06\x04test!")]);
 const UNRELEASED_LAB = createHash("sha256").update(unreleased).digest("hex");
 
-const RELEASED_DATABASE = "server/internal/workshop/upgradetest/testdata/c7c4cfd/class.sqlite";
+const RELEASED_DATABASE = "server/workshop/upgradetest/testdata/c7c4cfd/class.sqlite";
 const RELEASED_LAB = "8ba8135f11b00e716fe857cb3d0adb852389a4827136d5cbf44fb203304d72ee";
 const LEARNER_THREE = "/join/fz7s6o5zef5itwvjlalj7zhxk5";
 

@@ -10,9 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/internal/dbcheck"
+	"quorumlab/internal/backup"
 	"quorumlab/internal/readable"
-	"quorumlab/internal/unpack"
 )
 
 type snapshotRequest struct {
@@ -24,12 +23,12 @@ type snapshotRequest struct {
 
 // outcome is Outcome of static/src/core/snapshot.ts, whose inputs the host adds if Readable is set.
 type outcome struct {
-	Report   []dbcheck.Section `json:"report,omitempty"`
-	Entries  []entry           `json:"entries,omitempty"`
-	Readable bool              `json:"readable"`
-	Damaged  bool              `json:"damaged,omitempty"`
-	Etcd     string            `json:"etcd,omitempty"` // the setting of the world that can run the snapshot
-	Failure  string            `json:"failure,omitempty"`
+	Report   []backup.Section `json:"report,omitempty"`
+	Entries  []entry          `json:"entries,omitempty"`
+	Readable bool             `json:"readable"`
+	Damaged  bool             `json:"damaged,omitempty"`
+	Etcd     string           `json:"etcd,omitempty"` // the setting of the world that can run the snapshot
+	Failure  string           `json:"failure,omitempty"`
 }
 
 type entry struct {
@@ -54,7 +53,7 @@ func checkSnapshot(request []byte, file io.ReaderAt, store snapshotStore, progre
 	if err == nil {
 		result, err = r.check(file, store, progress)
 	}
-	if refusal, ok := errors.AsType[*unpack.Error](err); ok {
+	if refusal, ok := errors.AsType[*backup.ExtractError](err); ok {
 		result = r.refused(refusal)
 	} else if err != nil {
 		result = outcome{Failure: err.Error()}
@@ -66,8 +65,8 @@ func checkSnapshot(request []byte, file io.ReaderAt, store snapshotStore, progre
 func (r snapshotRequest) check(file io.ReaderAt, store snapshotStore, progress progressFunc) (outcome, error) {
 	file = io.NewSectionReader(file, 0, r.Size)
 	ctx := context.Background() // the page cancels by terminating the Worker
-	var others dbcheck.Others
-	found, err := unpack.Extract(ctx, store, file, r.Size, unpack.Options{
+	var others backup.Others
+	found, err := backup.Extract(ctx, store, file, r.Size, backup.ExtractOptions{
 		Limit: r.Limit, Entry: r.Entry, Inspect: others.Inspect,
 		Progress: func(done, total int64) { progress(false, done, total) },
 	})
@@ -78,7 +77,7 @@ func (r snapshotRequest) check(file io.ReaderAt, store snapshotStore, progress p
 	if err != nil {
 		return outcome{}, err
 	}
-	report, err := dbcheck.Check(ctx, io.NewSectionReader(store, 0, found.Bytes), found.Bytes,
+	report, err := backup.Check(ctx, io.NewSectionReader(store, 0, found.Bytes), found.Bytes,
 		func(done, total int64) { progress(true, done, total) })
 	if err != nil {
 		return outcome{}, err
@@ -94,19 +93,19 @@ func (r snapshotRequest) check(file io.ReaderAt, store snapshotStore, progress p
 	return outcome{Report: sections, Readable: report.Readable(), Damaged: damaged, Etcd: report.NeedsEtcd().Setting()}, nil
 }
 
-func (r snapshotRequest) refused(why *unpack.Error) (result outcome) {
+func (r snapshotRequest) refused(why *backup.ExtractError) (result outcome) {
 	for _, e := range why.Entries {
 		details := strings.TrimSuffix(readable.Bytes(e.Bytes)+", "+e.Modified, ", ")
 		result.Entries = append(result.Entries, entry{e.Name, details})
 	}
 	slices.SortFunc(result.Entries, func(a, b entry) int { return strings.Compare(a.Name, b.Name) })
 	lines := []string{sentence(why.Message)}
-	if why.Kind == unpack.TooLarge {
+	if why.Kind == backup.TooLarge {
 		lines = append(lines,
 			"`quorumlab snapshot check FILE` checks larger snapshots.",
 			"To get a smaller snapshot, compact the cluster, defragment the member, and save again.")
 	}
-	result.Report = []dbcheck.Section{{Title: readable.Text(r.Name), Level: "error", Lines: lines}}
+	result.Report = []backup.Section{{Title: readable.Text(r.Name), Level: "error", Lines: lines}}
 	return result
 }
 

@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
+	"quorumlab/internal/test/crowd"
 	"quorumlab/lab/recording"
-	"quorumlab/server/crowd"
 )
 
 // What the workshop has. People type at the first ones, and hand in runs of the very

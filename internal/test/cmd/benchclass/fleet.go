@@ -11,8 +11,8 @@ import (
 
 	"github.com/prometheus/procfs"
 
+	"quorumlab/internal/test/crowd"
 	"quorumlab/lab/recording"
-	"quorumlab/server/crowd"
 )
 
 const (

@@ -15,8 +15,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/server/crowd"
-	"quorumlab/server/internal/live"
+	"quorumlab/internal/test/crowd"
+	"quorumlab/server/workshop/live"
 )
 
 // The presenter behaves like static/src/page/live/presenter.ts, and enters a command every four seconds.

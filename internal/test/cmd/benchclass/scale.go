@@ -18,7 +18,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/crowd"
+	"quorumlab/internal/test/crowd"
 )
 
 // The size of the large workshop.

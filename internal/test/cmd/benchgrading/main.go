@@ -15,13 +15,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
-	"quorumlab/server/internal/nodehost"
-	"quorumlab/server/judge"
-	"quorumlab/server/labs"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
+	"quorumlab/server/verify"
 	"quorumlab/static/bundle"
 )
 
@@ -39,32 +36,32 @@ func main() {
 	flag.Parse()
 	ctx := context.Background()
 	wasm := must(os.ReadFile("dist/lab.wasm"))
-	wazero := must(host.CompileInterruptible(ctx, wasm, "dist/cache/quorumlab"))
-	lab := labs.Lab{SHA256: wazero.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
-	node := must(nodehost.New(nodehost.Config{
+	wazero := must(engine.CompileInterruptible(ctx, wasm, "dist/cache/quorumlab"))
+	lab := engine.Lab{SHA256: wazero.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
+	node := must(engine.NewNode(engine.NodeConfig{
 		Script: must(bundle.NodeScript("static/src/node/engine.ts")), MemoryBytes: memoryLimit, Processes: 1,
-		Find: func(string) (labs.Lab, error) { return lab, nil },
+		Find: func(string) (engine.Lab, error) { return lab, nil },
 	}))
 	defer node.Close()
 
-	var known []judge.Exercise
+	var known []engine.Exercise
 	var runs []*recording.Recording
 	start := cpuSeconds()
 	for _, e := range must(exercises.All()) {
 		if slices.Contains(mix, e.ID) {
-			known = append(known, judge.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec})
-			options := play.Options{World: e.World, Seed: 1, Exercise: &known[len(known)-1]}
-			runs = append(runs, solve(must(play.StartIn(lab.SHA256, node.Begin(ctx, lab.SHA256), options)), e, *think))
+			known = append(known, engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec})
+			options := engine.PlayOptions{World: e.World, Seed: 1, Exercise: &known[len(known)-1]}
+			runs = append(runs, solve(must(engine.StartPlayerIn(lab.SHA256, node.Begin(ctx, lab.SHA256), options)), e, *think))
 		}
 	}
 	fmt.Printf("Recording %d runs in a new Node.js process, which warms it up: %.1f CPU-seconds\n\n",
 		len(runs), cpuSeconds()-start)
 
-	grade := func(engine judge.Engine, rec *recording.Recording, seconds *float64) *judge.Verdict {
+	grade := func(replayer verify.Engine, rec *recording.Recording, seconds *float64) *engine.Verdict {
 		start := cpuSeconds()
 		defer func() { *seconds += (cpuSeconds() - start) / float64(*rounds) }()
-		limits := judge.Limits{Early: true, Wall: time.Hour, MemoryBytes: memoryLimit}
-		return must(judge.New(engine, func(string) ([]judge.Exercise, error) { return known, nil }, limits).Judge(ctx, rec))
+		limits := verify.Limits{Early: true, Wall: time.Hour, MemoryBytes: memoryLimit}
+		return must(verify.New(replayer, func(string) ([]engine.Exercise, error) { return known, nil }, limits).Judge(ctx, rec))
 	}
 	const row = "%-26s %7.2f %7.2f %7.2f\n"
 	fmt.Printf("%-26s %7s %7s %7s\n", "CPU-seconds per run", "wazero", "node", "ratio")
@@ -85,14 +82,14 @@ func main() {
 }
 
 // solve types an exercise's solution, with the thinking time spread between its lines.
-func solve(player *play.Player, e *exercises.Exercise, think time.Duration) *recording.Recording {
+func solve(player *engine.Player, e *exercises.Exercise, think time.Duration) *recording.Recording {
 	defer player.Close()
 	lines := strings.Split(strings.TrimSpace(e.Solution), "\n")
 	for _, line := range lines {
 		check(player.Wait(think/time.Duration(len(lines)), player.Decided))
 		check(player.Line(line))
 	}
-	check(player.Wait(play.Grace(&e.Spec), player.Decided))
+	check(player.Wait(engine.Grace(&e.Spec), player.Decided))
 	return player.Recording()
 }
 

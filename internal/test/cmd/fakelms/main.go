@@ -16,7 +16,7 @@ import (
 	"strconv"
 	"time"
 
-	"quorumlab/server/internal/lti/ltitest"
+	"quorumlab/internal/test/ltitest"
 )
 
 func main() {

@@ -14,7 +14,7 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/internal/test/gotestcmd"
+	"quorumlab/internal/test/built"
 )
 
 func main() {
@@ -58,7 +58,7 @@ var (
 	note    = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (NOTE .*)$`)
 	missing = regexp.MustCompile(`(?m)^\s+\S+\.go:\d+: (.*not installed.*)$`)
 
-	ownCommand = regexp.MustCompile(`(?m)^\s+` + gotestcmd.RepeatLabel + `(.*)$`)
+	ownCommand = regexp.MustCompile(`(?m)^\s+` + built.RepeatLabel + `(.*)$`)
 )
 
 // report reads events until EOF, and returns the number of tests. The command that repeats a test starts with prefix,
@@ -69,7 +69,7 @@ func report(w io.Writer, events io.Reader, prefix string) int {
 	counts, times := map[string]int{}, longest{}
 	fail := func(t id) {
 		fmt.Fprint(w, output[t])
-		command := prefix + gotestcmd.Repeat(t.pkg, t.test)
+		command := prefix + built.Repeat(t.pkg, t.test)
 		if given := ownCommand.FindStringSubmatch(output[t]); given != nil {
 			command = given[1]
 		}

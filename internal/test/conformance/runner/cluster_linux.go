@@ -17,7 +17,7 @@ import (
 	"google.golang.org/grpc/credentials"
 	"google.golang.org/grpc/credentials/insecure"
 
-	"quorumlab/lab/pki"
+	"quorumlab/lab/network/pki"
 	"quorumlab/lab/recording"
 )
 

@@ -32,7 +32,7 @@ printf %s "$err" >&2
 exit $status
 `
 
-// labServer implements the `lab` command, with the messages of lab/labctl.
+// labServer implements the `lab` command, with the messages of lab/cluster/labctl.
 type labServer struct {
 	*cluster
 	healWait    bool

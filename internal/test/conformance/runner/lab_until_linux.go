@@ -23,7 +23,7 @@ func (c *call) wait() error {
 	return err
 }
 
-// clause is the supported part of lab/condition. A condition joins clauses with "and".
+// clause is the supported part of lab/observe/condition. A condition joins clauses with "and".
 var clause = regexp.MustCompile(
 	`^(not )?(?:(leaders?)|leader ([=!]=) (m\d|first\.leader)|up\((m\d)\)|"(\w+)" in alarms)$`)
 

@@ -15,8 +15,8 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"golang.org/x/sys/unix"
 
-	"quorumlab/lab/kubeadm"
-	"quorumlab/lab/pki"
+	"quorumlab/lab/kube/kubeadm"
+	"quorumlab/lab/network/pki"
 	"quorumlab/lab/recording"
 )
 

@@ -9,7 +9,7 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// siteMap applies sites to the network, as lab/internal/sites does. It is safe for concurrent use.
+// siteMap applies sites to the network, as lab/network/sites does. It is safe for concurrent use.
 type siteMap struct {
 	network *network
 

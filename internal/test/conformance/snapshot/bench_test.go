@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/lab/api"
-	"quorumlab/lab/snapfile"
+	"quorumlab/lab/etcd/api"
+	"quorumlab/lab/etcd/snapfile"
 )
 
 // shapes are snapshots of about 1 GiB.

@@ -19,16 +19,16 @@ import (
 	etcdutl "go.etcd.io/etcd/etcdutl/v3/snapshot"
 	"go.uber.org/zap"
 
-	"quorumlab/internal/dbcheck"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/backup"
+	"quorumlab/internal/test/simtest"
 )
 
-func check(t *testing.T, file []byte) *dbcheck.Report {
-	return ok(dbcheck.Check(t.Context(), bytes.NewReader(file), int64(len(file)), nil))
+func check(t *testing.T, file []byte) *backup.Report {
+	return ok(backup.Check(t.Context(), bytes.NewReader(file), int64(len(file)), nil))
 }
 
 // agree requires a file to be intact, and to have the figures that etcdutl prints.
-func agree(t *testing.T, file []byte) (*dbcheck.Report, string) {
+func agree(t *testing.T, file []byte) (*backup.Report, string) {
 	t.Helper()
 	r := check(t, file)
 	if !r.Intact {
@@ -68,7 +68,7 @@ func withFreelist(t *testing.T, snapshot []byte) []byte {
 func TestCheckGivesTrueAdvice(t *testing.T) {
 	ctx, dir := t.Context(), filepath.Join(t.TempDir(), "etcd")
 	c := startEtcd(t, dir, "", "")
-	secrets := func() dbcheck.Secrets {
+	secrets := func() backup.Secrets {
 		r, _ := agree(t, save(t, c))
 		return r.Secrets
 	}
@@ -96,7 +96,7 @@ func TestCheckGivesTrueAdvice(t *testing.T) {
 	alarm := &pb.AlarmRequest{Action: pb.AlarmRequest_ACTIVATE, MemberID: member, Alarm: pb.AlarmType_NOSPACE}
 	ok(pb.NewMaintenanceClient(c.ActiveConnection()).Alarm(ctx, alarm))
 	r, name := agree(t, save(t, c))
-	if want := []dbcheck.Alarm{{Member: fmt.Sprintf("%x", member), Type: "NOSPACE"}}; !slices.Equal(r.Alarms, want) ||
+	if want := []backup.Alarm{{Member: fmt.Sprintf("%x", member), Type: "NOSPACE"}}; !slices.Equal(r.Alarms, want) ||
 		r.Members[0].ID != want[0].Member || r.CompactedRevision != revision {
 		t.Errorf("%+v", r.Contents)
 	}
@@ -113,7 +113,7 @@ func TestCheckGivesTrueAdvice(t *testing.T) {
 		InitialCluster: "default=" + peerURL, RevisionBump: 1000, MarkCompacted: true,
 	}))
 	for _, dir := range []string{dir, bumped} {
-		if r, _ := agree(t, ok(os.ReadFile(filepath.Join(dir, "member/snap/db")))); r.Checksum != dbcheck.ChecksumAbsent {
+		if r, _ := agree(t, ok(os.ReadFile(filepath.Join(dir, "member/snap/db")))); r.Checksum != backup.ChecksumAbsent {
 			t.Errorf("the database has the checksum %q", r.Checksum)
 		}
 	}
@@ -158,11 +158,11 @@ func TestEtcdAcceptsWhatIsCalledIntact(t *testing.T) {
 	original, _ := agree(t, originals[0])
 	agree(t, originals[1])
 
-	from, to := rotation.Seeds(0, 60, 1500)
+	from, to := simtest.Seeds(0, 60, 1500)
 	for seed := from; seed < to; seed++ {
 		file := damage(originals[seed%2], rand.New(rand.NewPCG(uint64(seed), 0)))
 		r := check(t, file)
-		if !r.Intact || slices.ContainsFunc(r.Warnings, func(w dbcheck.Finding) bool { return w.Kind == dbcheck.KindVersion }) {
+		if !r.Intact || slices.ContainsFunc(r.Warnings, func(w backup.Finding) bool { return w.Kind == backup.KindVersion }) {
 			continue // a file that claims to be from a later etcd is not for this one
 		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

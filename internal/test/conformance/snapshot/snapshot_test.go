@@ -21,7 +21,7 @@ import (
 	"quorumlab/internal/test/testlab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // peerURL is never dialed, because the real cluster has one member.
@@ -78,21 +78,21 @@ func fill(t *testing.T, c *clientv3.Client) {
 // lab is a simulated member with an imported snapshot.
 type lab struct {
 	*testing.T
-	player     *play.Player
-	last       play.Command
+	player     *engine.Player
+	last       engine.Command
 	downloaded []byte
 }
 
 func startLab(t *testing.T, snapshot []byte) *lab {
 	l := &lab{T: t}
-	options := play.Options{World: recording.World{Members: 1}, Seed: 1, Snapshot: snapshot}
-	options.OnCommand = func(c play.Command) { l.last = c }
+	options := engine.PlayOptions{World: recording.World{Members: 1}, Seed: 1, Snapshot: snapshot}
+	options.OnCommand = func(c engine.Command) { l.last = c }
 	options.Host.OnEvent = func(line []byte) {
 		if e := ok(event.Decode(line)); e.Type == event.Download {
 			l.downloaded = ok(base64.StdEncoding.AppendDecode(l.downloaded[:e.First], []byte(e.Text)))
 		}
 	}
-	l.player = ok(play.Start(t.Context(), testlab.Module(t), options))
+	l.player = ok(engine.StartPlayer(t.Context(), testlab.Module(t), options))
 	t.Cleanup(func() { l.player.Close() })
 	return l
 }

@@ -27,9 +27,8 @@ import (
 	"go.uber.org/zap"
 	"golang.org/x/crypto/bcrypt"
 
-	"quorumlab/internal/dbcheck"
-	"quorumlab/internal/test/rotation"
-	"quorumlab/internal/unpack"
+	"quorumlab/internal/backup"
+	"quorumlab/internal/test/simtest"
 )
 
 var le = binary.LittleEndian
@@ -114,17 +113,17 @@ func sources(t *testing.T, r release) (all []source) {
 }
 
 // strict checks a file as `snapshot check --strict` does. The report is nil if the file does not unpack.
-func strict(ctx context.Context, file io.ReaderAt, size int64, allowed ...string) (*dbcheck.Report, dbcheck.Strict) {
+func strict(ctx context.Context, file io.ReaderAt, size int64, allowed ...string) (*backup.Report, backup.Strict) {
 	var unpacked bytes.Buffer
-	var others dbcheck.Others
-	found, err := unpack.Extract(ctx, &unpacked, file, size, unpack.Options{Limit: dbcheck.MaxBytes, Inspect: others.Inspect})
+	var others backup.Others
+	found, err := backup.Extract(ctx, &unpacked, file, size, backup.ExtractOptions{Limit: backup.MaxBytes, Inspect: others.Inspect})
 	if err != nil {
-		return nil, dbcheck.Strict{Failed: []string{dbcheck.KindArchive}}
+		return nil, backup.Strict{Failed: []string{backup.KindArchive}}
 	}
 	if found.Format != "" {
 		file = bytes.NewReader(unpacked.Bytes())
 	}
-	report := ok(dbcheck.Check(ctx, file, found.Bytes, nil))
+	report := ok(backup.Check(ctx, file, found.Bytes, nil))
 	report.AddArchive(found, &others)
 	return report, report.Strict(allowed)
 }
@@ -210,11 +209,11 @@ func newTrial(t *testing.T, all []source, seed int) trial {
 func (c trial) run(t *testing.T, judge release) string {
 	var allowed, flags []string
 	if c.isCopy {
-		allowed, flags = []string{dbcheck.KindNoChecksum}, []string{"--skip-hash-check"}
+		allowed, flags = []string{backup.KindNoChecksum}, []string{"--skip-hash-check"}
 	}
 	report, result := strict(t.Context(), bytes.NewReader(c.packed), int64(len(c.packed)), allowed...)
 	if report != nil && report.NeedsEtcd().Series() == etcd37.series { // the version that the report tells its reader
-		if rotation.Round() == 0 {
+		if simtest.Round() == 0 {
 			t.Skip("only `make prove` builds etcd 3.7")
 		}
 		judge = etcd37
@@ -254,7 +253,7 @@ func (c trial) run(t *testing.T, judge release) string {
 // TestStrictPassesOnlyWhatEtcdCanUse prints its counts with -v. `make prove` adds etcd 3.7, also for files from 3.6.
 func TestStrictPassesOnlyWhatEtcdCanUse(t *testing.T) {
 	all := sources(t, etcd36)
-	if rotation.Round() > 0 {
+	if simtest.Round() > 0 {
 		all = append(all, sources(t, etcd37)...)
 	}
 	var mu sync.Mutex
@@ -264,13 +263,13 @@ func TestStrictPassesOnlyWhatEtcdCanUse(t *testing.T) {
 			t.Logf("%5d %s", counts[outcome], outcome)
 		}
 	})
-	from, to := rotation.Seeds(0, 2*len(mutations), 600)
+	from, to := simtest.Seeds(0, 2*len(mutations), 600)
 	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			c := newTrial(t, all, seed)
 			judge := c.source.from
-			if rotation.Round() > 0 && seed/len(mutations)%4 == 0 {
+			if simtest.Round() > 0 && seed/len(mutations)%4 == 0 {
 				judge = etcd37
 			}
 			outcome := c.run(t, judge)
@@ -289,7 +288,7 @@ func sealMeta(meta []byte) {
 
 // TestStrictKnowsTheQuota adds free pages to a snapshot. Each restore writes 2 GiB, so only `make prove` runs it.
 func TestStrictKnowsTheQuota(t *testing.T) {
-	if rotation.Round() == 0 {
+	if simtest.Round() == 0 {
 		t.Skip("set PROVE")
 	}
 	for _, r := range []release{etcd36, etcd37} {

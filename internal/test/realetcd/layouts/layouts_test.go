@@ -10,10 +10,9 @@ import (
 	"testing"
 
 	"quorumlab/internal/test/realetcd"
-	"quorumlab/internal/test/realetcd/labrun"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/simtest/native"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 const repository = realetcd.Repository("../../../..")
@@ -82,8 +81,8 @@ func TestReportsStateTheRecordedError(t *testing.T) {
 func TestLabAgreesOnLayouts_slow(t *testing.T) {
 	for _, l := range All() {
 		t.Run(l.Name, func(t *testing.T) {
-			native.Check(t, uint64(rotation.Round()+1), func(start native.Starter, seed uint64) []string {
-				begin := func(o *play.Options, see func([]byte)) (play.Running, error) {
+			native.Check(t, uint64(simtest.Round()+1), func(start native.Starter, seed uint64) []string {
+				begin := func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
 					return start(o.World, o.Seed, see)
 				}
 				return rerun(load(t, l), begin, seed)
@@ -94,14 +93,14 @@ func TestLabAgreesOnLayouts_slow(t *testing.T) {
 
 // rerun replaces the lab's side of a record, and returns the differences. With one run per case, it can compare only
 // the median of all pauses.
-func rerun(r *Record, begin play.Begin, seed uint64) []string {
+func rerun(r *Record, begin engine.Begin, seed uint64) []string {
 	for i := range r.Runs {
 		run := &r.Runs[i]
 		run.Lab = nil
 		if !slices.ContainsFunc(r.Runs[:i], func(earlier Run) bool { return slices.Equal(earlier.Lines, run.Lines) }) {
 			var err error
 			run.Trial.Seed = (seed-1)*uint64(len(r.Runs)) + uint64(i+1)
-			if run.Lab, err = labrun.Measure(begin, run.Trial); err != nil {
+			if run.Lab, err = realetcd.MeasureInLab(begin, run.Trial); err != nil {
 				return []string{err.Error()}
 			}
 		}

@@ -12,7 +12,7 @@ import (
 	"slices"
 
 	"quorumlab/internal/layout"
-	"quorumlab/internal/plainjson"
+	"quorumlab/internal/readable"
 	"quorumlab/internal/test/realetcd"
 )
 
@@ -73,7 +73,7 @@ func (r *Record) Check() error {
 func (r *Record) Save(repo realetcd.Repository) error {
 	var text bytes.Buffer
 	file := r.Layout.file(repo)
-	if err := cmp.Or(plainjson.Write(&text, r), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
+	if err := cmp.Or(readable.WriteJSON(&text, r), os.MkdirAll(filepath.Dir(file), 0o755)); err != nil {
 		return err
 	}
 	lines := bytes.ReplaceAll(text.Bytes(), []byte(`{"seed":`), []byte("\n"+`{"seed":`))

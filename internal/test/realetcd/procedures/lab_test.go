@@ -6,12 +6,12 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 	"quorumlab/internal/test/golden"
-	"quorumlab/internal/test/realetcd/labrun"
-	"quorumlab/internal/test/rotation"
+	"quorumlab/internal/test/realetcd"
+	"quorumlab/internal/test/simtest"
 	"quorumlab/internal/test/simtest/native"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 func load(t *testing.T) ([]*Case, Records) {
@@ -28,8 +28,10 @@ func load(t *testing.T) ([]*Case, Records) {
 }
 
 func runInLab(c *Case, start native.Starter, seed uint64) (Outcome, string) {
-	begin := func(o *play.Options, see func([]byte)) (play.Running, error) { return start(o.World, o.Seed, see) }
-	run, err := labrun.Run(begin, c.Script(InLab), seed)
+	begin := func(o *engine.PlayOptions, see func([]byte)) (engine.Running, error) {
+		return start(o.World, o.Seed, see)
+	}
+	run, err := realetcd.RunInLab(begin, c.Script(InLab), seed)
 	if err != nil {
 		return "", run.Output() + err.Error()
 	}
@@ -43,11 +45,11 @@ func TestProceduresInLab_slow(t *testing.T) {
 		"upgrade-etcd/removed-flag back-up/page replace-member/check-member-down restore-three-members/second-operator "
 	cases, records := load(t)
 	for _, c := range cases {
-		if rotation.Round() == 0 && !strings.Contains(sample, " "+c.Name()+" ") {
+		if simtest.Round() == 0 && !strings.Contains(sample, " "+c.Name()+" ") {
 			continue
 		}
 		t.Run(c.Name(), func(t *testing.T) {
-			native.Check(t, uint64(1+rotation.Round()), func(start native.Starter, seed uint64) []string {
+			native.Check(t, uint64(1+simtest.Round()), func(start native.Starter, seed uint64) []string {
 				outcome, output := runInLab(c, start, seed)
 				t.Log(outcome)
 				problem := c.Problem(outcome)

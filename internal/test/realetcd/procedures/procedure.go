@@ -9,7 +9,7 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 	"quorumlab/internal/recovery"
 )
 

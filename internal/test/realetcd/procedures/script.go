@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
+	"quorumlab/internal/course/content"
 	"quorumlab/internal/recovery"
 	"quorumlab/internal/test/realetcd"
 	"quorumlab/lab/recording"

@@ -13,11 +13,9 @@ import (
 	"time"
 
 	"quorumlab/internal/test/built"
-	"quorumlab/internal/test/gotestcmd"
 	"quorumlab/internal/test/testlab"
-	"quorumlab/internal/triage"
 	"quorumlab/lab/recording"
-	"quorumlab/server/host"
+	"quorumlab/server/engine"
 )
 
 // Simulation is a [*Run], or a run of lab.wasm.
@@ -41,8 +39,8 @@ type Body func(start Starter, seed uint64) (problems []string)
 // Check runs body natively, and passes the result to [Decide]. The test must not be parallel.
 func Check(t *testing.T, seed uint64, body Body) {
 	t.Helper()
-	natively := func() triage.Run {
-		return triage.Run{Problem: strings.Join(inBubble(t, seed, body), "\n")}
+	natively := func() engine.TriageRun {
+		return engine.TriageRun{Problem: strings.Join(inBubble(t, seed, body), "\n")}
 	}
 	inWasm := func(seed uint64) string { return strings.Join(body(InWasm(t), seed), "\n") }
 	Decide(t, seed, natively, inWasm)
@@ -52,7 +50,7 @@ func Check(t *testing.T, seed uint64, body Body) {
 func InWasm(t *testing.T) Starter {
 	module := testlab.Module(t)
 	return func(config recording.World, seed uint64, onEvent func([]byte)) (Simulation, error) {
-		return module.Start(t.Context(), config, seed, host.Options{OnEvent: onEvent})
+		return module.Start(t.Context(), config, seed, engine.Options{OnEvent: onEvent})
 	}
 }
 
@@ -70,7 +68,7 @@ func inBubble(t *testing.T, seed uint64, body Body) (problems []string) {
 }
 
 // Decide applies the rule of package triage to a test. If $WASM_SEED is set, it only runs inWasm, with that seed.
-func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(seed uint64) (problem string)) {
+func Decide(t *testing.T, seed uint64, natively func() engine.TriageRun, inWasm func(seed uint64) (problem string)) {
 	t.Helper()
 	// Without the lab or its player, inWasm would skip the test, which looks like a pass.
 	isBuilt := built.Exists(t, "lab.wasm") && built.Exists(t, "player.js")
@@ -79,7 +77,7 @@ func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(s
 			t.Fatal("WASM_SEED needs dist/lab.wasm and dist/player.js: run `make lab player`")
 		}
 		if problem := inWasm(chosen); problem != "" {
-			t.Errorf("%s\n%s%s", problem, gotestcmd.RepeatLabel, command(t, chosen))
+			t.Errorf("%s\n%s%s", problem, built.RepeatLabel, command(t, chosen))
 		}
 		return
 	}
@@ -88,11 +86,11 @@ func Decide(t *testing.T, seed uint64, natively func() triage.Run, inWasm func(s
 	if run.Problem != "" && !isBuilt {
 		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab player` first.", run.Problem)
 	}
-	c := triage.Case{InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
-	verdict := triage.Judge(t.Context(), c, run)
+	c := engine.TriageCase{InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
+	verdict := engine.Triage(t.Context(), c, run)
 	switch {
 	case verdict.Command != "":
-		t.Errorf("%s\n%s\n%s%s", verdict.Problem, verdict.Detail, gotestcmd.RepeatLabel, verdict.Command)
+		t.Errorf("%s\n%s\n%s%s", verdict.Problem, verdict.Detail, built.RepeatLabel, verdict.Command)
 	case verdict.Problem != "":
 		t.Errorf("%s\n%s", verdict.Problem, verdict.Detail)
 	}
@@ -126,5 +124,5 @@ func command(t *testing.T, seed uint64) string {
 	if round := os.Getenv("PROVE"); round != "" {
 		variables += "PROVE=" + round + " "
 	}
-	return variables + gotestcmd.Repeat("quorumlab/"+filepath.ToSlash(dir), t.Name())
+	return variables + built.Repeat("quorumlab/"+filepath.ToSlash(dir), t.Name())
 }

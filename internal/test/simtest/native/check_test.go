@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/internal/triage"
+	"quorumlab/server/engine"
 )
 
 // TestSample is run by the next test. It fails natively, and in "lab.wasm" with seed 3.
@@ -15,7 +15,7 @@ func TestSample(t *testing.T) {
 	if os.Getenv("RUN_SAMPLE") == "" {
 		t.Skip("TestDecide runs this")
 	}
-	Decide(t, 1, func() triage.Run { return triage.Run{Problem: "the native problem"} }, func(seed uint64) string {
+	Decide(t, 1, func() engine.TriageRun { return engine.TriageRun{Problem: "the native problem"} }, func(seed uint64) string {
 		if seed == 3 {
 			return "the other problem"
 		}

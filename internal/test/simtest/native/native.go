@@ -10,13 +10,13 @@ import (
 	"testing/cryptotest"
 	"time"
 
-	"quorumlab/lab"
+	"quorumlab/lab/cluster"
 	"quorumlab/lab/recording"
 )
 
 // Run has the methods of a host.Run, but computes no event hash.
 type Run struct {
-	world *lab.World
+	world *cluster.World
 	ticks int
 }
 
@@ -30,7 +30,7 @@ func Start(t *testing.T, config recording.World, seed uint64, onEvent func(line 
 	time.Sleep(time.Until(epoch)) // a bubble starts in 2000
 	cryptotest.SetGlobalRandom(t, seed)
 	config.Seed = seed
-	world, err := lab.New(config, onEvent)
+	world, err := cluster.New(config, onEvent)
 	return &Run{world: world}, err
 }
 

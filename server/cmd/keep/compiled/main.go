@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"os"
 
-	"quorumlab/exercises"
+	"quorumlab/internal/course/exercises"
 )
 
 func main() {

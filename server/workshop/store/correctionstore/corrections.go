@@ -6,10 +6,10 @@ import (
 	"database/sql"
 	"encoding/json"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 // Store changes corrections and regrades. Package records reads them for grades. It is safe for concurrent use.

@@ -7,9 +7,9 @@ import (
 	"fmt"
 
 	"quorumlab/grader"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // ListedRun is a regrade that needed review, whether or not staff have decided on it.

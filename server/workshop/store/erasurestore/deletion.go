@@ -5,12 +5,12 @@ import (
 	"context"
 	"database/sql"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/livestore"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/livestore"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 // SetDeleted hides a person and suspends their links and sessions, or restores them. It keeps all data.

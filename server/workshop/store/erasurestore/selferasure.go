@@ -5,9 +5,9 @@ import (
 	"database/sql"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // EraseLearnersData erases what a learner has done, at their own request. A roster entry belongs to the instructor, so

@@ -1,9 +1,9 @@
 package erasurestore
 
 import (
-	"quorumlab/server/internal/workshop/store/peoplestore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/peoplestore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Store deletes and erases. It is safe for concurrent use.

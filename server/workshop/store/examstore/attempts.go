@@ -8,9 +8,9 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // changeOwnAttempts runs a learner's change. It loads everything again under the lock, because staff may have closed or

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 // AppendSealed is [workstore.Store.AppendInputs] for a sealed task. It also decides whether the inputs join the main run.

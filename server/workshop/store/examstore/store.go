@@ -1,10 +1,10 @@
 package examstore
 
 import (
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workshopstore"
-	"quorumlab/server/internal/workshop/store/workstore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workshopstore"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 // Store stores exam attempts. It is safe for concurrent use.

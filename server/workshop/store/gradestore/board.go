@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // BoardOutline returns the board without cells. It reads at most one run per person, so its cost does

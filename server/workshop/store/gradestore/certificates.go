@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // SetCertificateScore sets the score in percent that earns a certificate. 0 turns certificates off, and keeps the

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Same finds runs of different people that have the same commands with the same pauses.

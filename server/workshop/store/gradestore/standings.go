@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
 )
 
 // Gradebook reads the table of a workshop.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Outcomes looks at all exercises of a gradebook.

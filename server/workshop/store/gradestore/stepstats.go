@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"quorumlab/grader"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // TaskStats counts the steps of every task, and of each task in a pool, in one verified run of each person.

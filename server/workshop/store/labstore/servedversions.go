@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // ServedTicket marks an exercise version that the public site has had. These tickets never expire, and their data is

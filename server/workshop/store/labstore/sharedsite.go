@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
 	"quorumlab/server/site"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // AssetPrefix starts the paths of files that are named after their content.

@@ -1,6 +1,6 @@
 package labstore
 
-import "quorumlab/server/internal/workshop/store/sqldb"
+import "quorumlab/server/workshop/store/sqldb"
 
 // Store stores labs and assets. It is safe for concurrent use.
 type Store struct {

@@ -5,8 +5,8 @@ import (
 	"database/sql"
 	"encoding/json"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // storeCue adds an update's scene to the cues of the current run, if it shows something new. Cues over the limit are

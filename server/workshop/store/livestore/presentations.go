@@ -6,10 +6,10 @@ import (
 	"encoding/json"
 	"time"
 
-	"quorumlab/server/internal/live"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/live"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // extendInputs fills a snapshot with the first count inputs of its run, and reuses those of the previous snapshot. The

@@ -7,9 +7,9 @@ import (
 	"errors"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/live"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/live"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // UpdatePresentation validates and stores a presenter's update, and only then announces it, so that followers never

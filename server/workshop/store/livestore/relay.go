@@ -3,7 +3,7 @@ package livestore
 import (
 	"encoding/json"
 
-	"quorumlab/server/internal/live"
+	"quorumlab/server/workshop/live"
 )
 
 // RelayLive connects live teaching to the other servers. A lost notification only delays followers, because each

@@ -5,10 +5,10 @@ import (
 	"database/sql"
 	"time"
 
-	"quorumlab/server/internal/live"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/live"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // assist runs a staff member's write that affects neither grades nor the history. Such writes are frequent during a

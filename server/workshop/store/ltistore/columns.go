@@ -7,9 +7,9 @@ import (
 	"database/sql"
 	"slices"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // MaxColumns is how many columns of one course are followed.

@@ -5,9 +5,9 @@ import (
 	"database/sql"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workshopstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workshopstore"
 )
 
 // LinkedItems are items that an LMS course links to, and that its workshop lacks.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 var lockPlatforms = sqldb.LockName("quorumlab platforms")

@@ -8,13 +8,13 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/peoplestore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workshopstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/store/peoplestore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workshopstore"
 )
 
 // rosterUpdate applies changes to the enrollments of a course, in one transaction.

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // OutgoingScore is a row of the outbox: the latest grade of one member for one column. Only the server that has leased

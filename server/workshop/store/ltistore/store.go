@@ -3,12 +3,12 @@ package ltistore
 import (
 	"time"
 
-	"quorumlab/server/internal/workshop/store/gradestore"
-	"quorumlab/server/internal/workshop/store/peoplestore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workshopstore"
+	"quorumlab/server/workshop/store/gradestore"
+	"quorumlab/server/workshop/store/peoplestore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workshopstore"
 )
 
 // Store stores what connects workshops to an LMS. It is safe for concurrent use.

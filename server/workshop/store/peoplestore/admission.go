@@ -5,9 +5,9 @@ import (
 	"database/sql"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // MarkAdmitted records that the server knows who uses an entry, so that they may start the exam.

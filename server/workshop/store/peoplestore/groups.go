@@ -6,9 +6,9 @@ import (
 	"database/sql"
 	"fmt"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Group is a name that people in a workshop share, or that has dates.

@@ -7,9 +7,9 @@ import (
 	"errors"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // IdentifiedPerson returns the person, deleted or not, whom an identity signs in as, or ErrNone.

@@ -7,10 +7,10 @@ import (
 	"errors"
 	"slices"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // JoinWith adds a person to a workshop or claims their roster entry, and returns their personal link's secret. It can

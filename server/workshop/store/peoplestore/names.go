@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Rename changes a person's name. Their roster ID, links and work stay.

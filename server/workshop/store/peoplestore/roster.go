@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/sheet"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/sheet"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // planImport also returns the deleted and merged people on the roster, whom an import does not add again.

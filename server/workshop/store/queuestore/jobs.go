@@ -8,10 +8,9 @@ import (
 	"log/slog"
 	"time"
 
-	"quorumlab/server/internal/jobs"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Enqueue ensures that a learner who has waiting runs has a job. On SQLite, the submissions table is the queue.
@@ -43,7 +42,7 @@ func (s *Store) nextRunOf(ctx context.Context, db sqldb.Querier, learner string)
 
 // EnqueueMissing adds jobs for runs that were copied from another database.
 func (s *Store) EnqueueMissing(ctx context.Context) error {
-	missing, err := s.db.SelectStrings(ctx, "SELECT learner FROM submissions WHERE state = 'waiting' EXCEPT "+jobs.QueuedLearners)
+	missing, err := s.db.SelectStrings(ctx, "SELECT learner FROM submissions WHERE state = 'waiting' EXCEPT "+postgres.QueuedLearners)
 	for _, learner := range missing {
 		if err == nil {
 			err = workshop.IgnoreNone(s.db.Transact(ctx, sqldb.LockLearner(learner),
@@ -57,7 +56,7 @@ func (s *Store) EnqueueMissing(ctx context.Context) error {
 type Job struct {
 	Learner string
 	Crashes int // earlier attempts that panicked or whose process disappeared
-	claim   jobs.Job
+	claim   postgres.Job
 }
 
 // WorkJobs handles jobs together with other processes until ctx ends. It requires PostgreSQL. A job is repeated unless
@@ -65,10 +64,10 @@ type Job struct {
 func (s *Store) WorkJobs(
 	ctx context.Context, workers int, timeout time.Duration, log *slog.Logger, handle func(context.Context, Job) error,
 ) error {
-	return s.jobs.Work(ctx, jobs.Workers{
+	return s.jobs.Work(ctx, postgres.JobWorkers{
 		Count: workers, Timeout: timeout, Log: log,
 		Outage: func() bool { return s.db.PG.Err() != nil },
-		Handle: func(ctx context.Context, job jobs.Job) error {
+		Handle: func(ctx context.Context, job postgres.Job) error {
 			// During an outage, River could not release the job either, and it would have to wait to be rescued.
 			return postgres.Retry(ctx, func() error { return handle(ctx, Job{job.Learner, job.Crashes, job}) })
 		},

@@ -7,9 +7,9 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // After an attempt without a result, a run waits for FirstBackoff. The wait doubles with each further attempt.

@@ -1,14 +1,14 @@
 package queuestore
 
 import (
-	"quorumlab/server/internal/jobs"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/postgres"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Store is the grading queue. It is safe for concurrent use.
 type Store struct {
 	db   *sqldb.DB
-	jobs *jobs.Queue // nil on SQLite
+	jobs *postgres.JobQueue // nil on SQLite
 
 	observed observedQueue
 }
@@ -18,7 +18,7 @@ func New(db *sqldb.DB) (*Store, error) {
 	if !db.Shared() {
 		return &Store{db: db}, nil
 	}
-	shared, err := jobs.New(db.PG.DB)
+	shared, err := postgres.NewJobQueue(db.PG.DB)
 	if err != nil {
 		return nil, err
 	}

@@ -7,8 +7,8 @@ import (
 	"database/sql"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // ChangeByStaff runs any change that can move someone's dates or affect a grade. It first records what the current

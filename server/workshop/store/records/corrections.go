@@ -6,8 +6,8 @@ import (
 	"encoding/json"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // LoadCorrections returns all corrections of a workshop.

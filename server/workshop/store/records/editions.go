@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 	"sync"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Edition reads an exercise of a workshop as it was added; see [Store.CorrectedEdition].

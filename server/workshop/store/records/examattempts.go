@@ -7,8 +7,8 @@ import (
 	"encoding/json"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // LoadAttempts returns attempts as they are stored. [workshop.Workshop.AttemptAt] adds the ends that are not recorded.

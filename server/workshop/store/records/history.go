@@ -4,8 +4,8 @@ import (
 	"context"
 	"database/sql"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // RecordChange adds an entry to the history, unless what is empty. The entry is erased with any of the at

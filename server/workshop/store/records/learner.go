@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // LoadPeople combines the entries that match a condition, which must select whole people.

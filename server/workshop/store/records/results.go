@@ -5,8 +5,8 @@ import (
 	"database/sql"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func (s *Store) SaveDecision(tx *sql.Tx, run workshop.Submission) error {

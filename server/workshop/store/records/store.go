@@ -1,6 +1,6 @@
 package records
 
-import "quorumlab/server/internal/workshop/store/sqldb"
+import "quorumlab/server/workshop/store/sqldb"
 
 // Store reads and changes what the topics share. It is safe for concurrent use.
 type Store struct {

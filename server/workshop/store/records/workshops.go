@@ -5,8 +5,8 @@ import (
 	"context"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func (s *Store) WorkshopsWhere(ctx context.Context, where string, args ...any) ([]*workshop.Workshop, error) {

@@ -5,9 +5,9 @@ import (
 	"database/sql"
 	"slices"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop/sheet"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/personname"
+	"quorumlab/server/workshop/sheet"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // lookAlike returns the name from a query that differs from a typed one at most by invisible characters, or "". Stored

@@ -4,8 +4,8 @@ import (
 	"context"
 	"database/sql"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // LoadEnrollments takes the rest of a query on lti_members, as m.

@@ -3,8 +3,8 @@ package signinstore
 import (
 	"context"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
 )
 
 // MayCreateWorkshops reports whether an account can create workshops now. The right comes from the operator, or from

@@ -3,8 +3,8 @@ package signinstore
 import (
 	"context"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // SharedFailures counts a client's recent wrong guesses on all servers. It is 0 on SQLite, whose one server counts

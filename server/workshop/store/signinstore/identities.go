@@ -6,8 +6,8 @@ import (
 	"errors"
 	"fmt"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 const AccountOfIdentity = "SELECT instructor FROM account_identities WHERE issuer = ? AND subject = ?"

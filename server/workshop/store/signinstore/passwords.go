@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/crypto/argon2"
 
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // The cost of a password: of OWASP's equal choices the one that takes least memory, which a

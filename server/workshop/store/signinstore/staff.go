@@ -6,9 +6,9 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 const (

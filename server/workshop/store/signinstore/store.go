@@ -1,8 +1,8 @@
 package signinstore
 
 import (
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Store stores accounts and sessions. It is safe for concurrent use.

@@ -5,9 +5,9 @@ import (
 	"database/sql"
 	"time"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // TicketKind is part of a ticket's hash, so a secret of one kind is unknown as any other.
@@ -50,7 +50,7 @@ func (s *Store) UseTicket(tx *sql.Tx, kind TicketKind, word string) error {
 	return sqldb.TranslateNoRows(row.Scan(new(string)))
 }
 
-var errReplayed = idtoken.Refuse(idtoken.Replayed, "the token's nonce was already used")
+var errReplayed = remote.Refuse(remote.Replayed, "the token's nonce was already used")
 
 // CheckNonce returns a refusal if a verified token's nonce was used on any server.
 func (s *Store) CheckNonce(ctx context.Context, nonce string) error {
@@ -63,7 +63,7 @@ func (s *Store) CheckNonce(ctx context.Context, nonce string) error {
 
 // UseNonce is [Store.CheckNonce], and succeeds only once.
 func (s *Store) UseNonce(ctx context.Context, nonce string) error {
-	inserted, err := s.insertTicket(ctx, nonceTicket.Hash(nonce), "", idtoken.ReplayWindow)
+	inserted, err := s.insertTicket(ctx, nonceTicket.Hash(nonce), "", remote.ReplayWindow)
 	if err == nil && !inserted {
 		return errReplayed
 	}

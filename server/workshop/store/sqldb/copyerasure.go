@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/personname"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/personname"
 )
 
 // A copy is someone's way to roll back, so an erasure removes rows from it and leaves its schema as it is. That can be

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // eraser limits how often the database file is rewritten. A rewrite blocks writes, and any

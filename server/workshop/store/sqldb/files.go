@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/internal/datadir"
+	"quorumlab/server/workshop"
 )
 
 // Suffixes of SQLite's write-ahead log and rollback journal.

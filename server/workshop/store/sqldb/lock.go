@@ -12,7 +12,7 @@ import (
 
 	"modernc.org/sqlite/lib"
 
-	"quorumlab/server/internal/datadir"
+	"quorumlab/internal/datadir"
 )
 
 // LockFile is an empty database, used for SQLite's portable file locking.

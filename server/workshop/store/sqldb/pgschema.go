@@ -5,8 +5,7 @@ import (
 	"database/sql"
 	"fmt"
 
-	"quorumlab/server/internal/jobs"
-	"quorumlab/server/internal/postgres"
+	"quorumlab/server/workshop/postgres"
 )
 
 // VersionTable has a prefix, because another application may share the database.
@@ -44,7 +43,7 @@ func migratePostgres(ctx context.Context, db *postgres.DB) error {
 		if err := migratePostgresTables(ctx, db, version); err != nil {
 			return postgres.ExplainSetup(err)
 		}
-		return jobs.Migrate(ctx, db.DB)
+		return postgres.MigrateJobs(ctx, db.DB)
 	})
 }
 

@@ -7,7 +7,7 @@ import (
 	"math"
 	"time"
 
-	"quorumlab/server/internal/postgres"
+	"quorumlab/server/workshop/postgres"
 )
 
 // ErrUnavailable is wrapped by every error of a database outage. A write that fails with it may have been committed.

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/metrics"
 )
 
 // Querier is the read pool or a transaction.

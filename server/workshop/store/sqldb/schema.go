@@ -10,7 +10,7 @@ import (
 	"modernc.org/sqlite"
 	"modernc.org/sqlite/lib"
 
-	"quorumlab/server/internal/datadir"
+	"quorumlab/internal/datadir"
 )
 
 var ErrForeign = errors.New("not a Quorum Lab database")

@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/server/internal/datadir"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/internal/datadir"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/postgres"
 )
 
 // SqliteName is the database, below the folder of --data.

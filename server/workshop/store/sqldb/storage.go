@@ -12,10 +12,10 @@ import (
 
 	"modernc.org/sqlite/lib"
 
-	"quorumlab/server/internal/diskspace"
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/postgres"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/internal/datadir"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/postgres"
 )
 
 // Default storage quotas.
@@ -53,7 +53,7 @@ const (
 // storage tracks the space that the database can use.
 type storage struct {
 	learnerQuota, workshopQuota int64
-	Reserve                     diskspace.Reserve
+	Reserve                     datadir.Reserve
 	Free                        func() int64
 	failed                      atomic.Int64 // when a write last failed for lack of space
 }
@@ -62,9 +62,9 @@ func newStorage(dir string) *storage {
 	return &storage{
 		learnerQuota:  DefaultLearnerQuotaMB << 20,
 		workshopQuota: DefaultWorkshopQuotaMB << 20,
-		Reserve:       diskspace.Reserve(filepath.Join(dir, "reserve")),
+		Reserve:       datadir.Reserve(filepath.Join(dir, "reserve")),
 		Free: func() int64 {
-			if free, err := diskspace.Free(dir); err == nil {
+			if free, err := datadir.FreeSpace(dir); err == nil {
 				return free
 			}
 			return math.MaxInt64 // rely on failed writes
@@ -85,7 +85,7 @@ func (s *DB) Quotas() (learner, newWorkshop int64) {
 // HoldReserve sets disk space aside, if there is enough. The store releases it when a change by staff
 // would otherwise fail, so a server calls this periodically.
 func (s *DB) HoldReserve() error {
-	if s.PG != nil || s.Storage.Free() < MinFree+diskspace.ReserveBytes {
+	if s.PG != nil || s.Storage.Free() < MinFree+datadir.ReserveBytes {
 		return nil
 	}
 	return s.Storage.Reserve.Hold()

@@ -6,9 +6,9 @@ import (
 	"database/sql"
 	"time"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // CloseNow closes a workshop without changing its dates.

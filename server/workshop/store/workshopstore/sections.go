@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // SaveSection stores a section at an index. A section without an ID is new.

@@ -1,9 +1,9 @@
 package workshopstore
 
 import (
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
-	"quorumlab/server/internal/workshop/store/workstore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/workstore"
 )
 
 // Store stores workshops. It is safe for concurrent use.

@@ -6,8 +6,8 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // SetWeights stores the weights of some parts, and sets all others to 0.

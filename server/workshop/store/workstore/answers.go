@@ -4,9 +4,9 @@ import (
 	"context"
 	"database/sql"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // SaveAnswer stores an answer unless the learner has already answered that question. It charges no quota, so the

@@ -5,8 +5,8 @@ import (
 	"context"
 	"database/sql"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // TakeSeat gives the learner the workshop's next seat if they have none. Consecutive seats get different causes.

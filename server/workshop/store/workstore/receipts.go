@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // ErasedRunsOf starts the history entry of erasurestore.Store.FreeSpace. The entry is how [Store.Fates] tells erased runs from lost

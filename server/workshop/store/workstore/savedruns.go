@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 const workColumns = `id, learner, exercise, device, inputs, passed, steps, hints, typed, moved, began, seen,

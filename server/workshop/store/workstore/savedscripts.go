@@ -6,8 +6,8 @@ import (
 	"errors"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // SubmitSavedScripts queues the drafts of a runbook for grading in a lab, each as a [workshop.DraftRun] of the time when

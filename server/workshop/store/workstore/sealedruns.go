@@ -4,10 +4,10 @@ import (
 	"context"
 	"database/sql"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // OfTask matches the rows of the person ?1 for the exam task ?2 in the attempt ?3.

@@ -1,9 +1,9 @@
 package workstore
 
 import (
-	"quorumlab/server/internal/workshop/store/queuestore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/queuestore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Store stores learners' work. It is safe for concurrent use.

@@ -6,10 +6,10 @@ import (
 	"encoding/json"
 	"errors"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // RunFigures are what a verdict says of how long a run took.

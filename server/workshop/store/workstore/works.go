@@ -10,11 +10,11 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/metrics"
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/labstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/metrics"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/store/labstore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // AppendInputs stores the new inputs of a run, and returns how many inputs the run now has. Repeating it changes

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
 	"quorumlab/grader"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/internal/course/content"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // ItemInfo is an item with what pages show about it.

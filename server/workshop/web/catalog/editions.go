@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // CurrentTask returns the server's exercise with an ID, or nil.

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // CourseExam lists the tasks of the course's exam.

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // Modules lists, by track, the modules that would add something to a workshop, and checks what a form selects.

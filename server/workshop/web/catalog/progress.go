@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // ItemProgress is a line of a learner's list.

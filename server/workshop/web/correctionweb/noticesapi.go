@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"quorumlab/grader"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // noticeLifetime is how long a correction is announced on every page. It stays above the task's text.

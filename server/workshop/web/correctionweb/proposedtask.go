@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"quorumlab/grader"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // proposedTask returns a draft's task with its new version, if it has one.

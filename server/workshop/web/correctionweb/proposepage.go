@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"quorumlab/grader"
-	"quorumlab/server/internal/edition"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/edition"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // findTask returns the task with a key, or [workshop.ErrNone].

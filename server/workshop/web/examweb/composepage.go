@@ -11,12 +11,12 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/exercises"
-	"quorumlab/server/internal/edition"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/workshopstore"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/internal/course/exercises"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/edition"
+	"quorumlab/server/workshop/store/workshopstore"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // poolRow is a fixed task or a pool, with its items.

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/staffchange"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/staffchange"
 )
 
 // candidateRow is a row of the exam view.

@@ -7,12 +7,12 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/staffchange"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/scoring"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/staffchange"
 )
 
 // opening is what learners get if staff open the exam.

@@ -5,7 +5,7 @@ import (
 	"html/template"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // renderSeat writes a table row. A page has thousands of cells, which is too slow with html/template.

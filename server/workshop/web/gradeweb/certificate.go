@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/peoplestore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/peoplestore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // certificatePath is followed by a link's secret, which the request log omits.

@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 const suggestedCertificateScore = 80

@@ -3,8 +3,8 @@ package gradeweb
 import (
 	"net/http"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func ShowReview(c *handler.Call) error {

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // maxSideBySide is how many identical runs one page compares.

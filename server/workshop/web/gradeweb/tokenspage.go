@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"slices"
 
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func ShowTokens(c *handler.Call) error { return renderTokens(c, "") }

@@ -3,7 +3,7 @@ package gradeweb
 import (
 	"net/http"
 
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func ShowUngraded(c *handler.Call) error {

@@ -3,9 +3,9 @@ package gradeweb
 import (
 	"net/http"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func PartsOf(c *handler.Call, w *workshop.Workshop) (workshop.Parts, error) {

@@ -1,6 +1,6 @@
 package handler
 
-import "quorumlab/server/internal/workshop"
+import "quorumlab/server/workshop"
 
 // BackupsKeepData names what no erasure covers.
 const BackupsKeepData = "Backups that the administrator has made keep the data until they are deleted."

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 func ReadNumbers(form url.Values, settings ...workshop.NumberSetting) (problem error) {

@@ -13,8 +13,8 @@ import (
 
 	"rsc.io/qr"
 
-	"quorumlab/server/internal/scoring"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/scoring"
 )
 
 func (s *Server) templateFuncs() template.FuncMap {

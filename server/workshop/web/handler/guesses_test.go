@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 func TestGuessingIsSlowedDown(t *testing.T) {

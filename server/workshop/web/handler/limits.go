@@ -12,8 +12,8 @@ import (
 	"github.com/labstack/echo/v4"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/edition"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/edition"
 )
 
 // Limits of request bodies. A recording has its own.

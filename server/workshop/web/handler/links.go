@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"net/url"
 
-	"quorumlab/server/internal/publicurl"
+	"quorumlab/server/workshop/publicurl"
 )
 
 // Subpath is the path of the public URL, without a trailing slash.

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
 	"quorumlab/server/released"
+	"quorumlab/server/workshop"
 )
 
 // InSelectedGroup applies the group filter of a page or an export.

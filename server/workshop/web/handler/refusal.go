@@ -11,7 +11,7 @@ import (
 	"golang.org/x/net/html"
 	"golang.org/x/net/html/atom"
 
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // problemID is the ID of a form's error message. The page's script knows it too.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
 )
 
 // Route is an address, with the role that is checked before its handler runs.

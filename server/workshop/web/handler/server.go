@@ -17,15 +17,15 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/content"
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/publicurl"
-	"quorumlab/server/internal/sso"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/grading"
-	"quorumlab/server/internal/workshop/store"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/store/sqldb"
+	"quorumlab/internal/course/content"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/grading"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/publicurl"
+	"quorumlab/server/workshop/sso"
+	"quorumlab/server/workshop/store"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/store/sqldb"
 )
 
 // Task is an exercise that a workshop may have.

@@ -7,8 +7,8 @@ import (
 	"net/url"
 	"strings"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/remote"
 )
 
 // This file has what LTI launches and single sign-on share.
@@ -26,7 +26,7 @@ func (c *Call) PublicBase() string {
 // cookie, so that several tabs can sign in at the same time.
 func (c *Call) ProofCookie(state, value string) *http.Cookie {
 	cookie := &http.Cookie{
-		Name: "quorumlab_sign_in_" + state, Value: value, Path: c.Subpath() + "/", MaxAge: int(idtoken.MaxAge.Seconds()),
+		Name: "quorumlab_sign_in_" + state, Value: value, Path: c.Subpath() + "/", MaxAge: int(remote.MaxAge.Seconds()),
 		HttpOnly: true, SameSite: http.SameSiteLaxMode, Secure: c.browserUsesHTTPS(),
 	}
 	if value == "" {
@@ -53,20 +53,20 @@ func (c *Call) TakeProofCookie(state string) string {
 func (c *Call) inLMS() bool { return strings.HasPrefix(c.Path(), "/lti/") }
 
 // advice tells a user what to do about a refusal. %s is how to start again.
-var advice = map[idtoken.Reason]string{
-	idtoken.Expired:  "This sign-in has expired. %s If it keeps happening, tell the administrator.",
-	idtoken.Replayed: "This sign-in was already used, for example by reloading or going back. %s",
-	idtoken.OtherBrowser: "This browser has no record of this sign-in. It may have taken too long, or have been used already. %s " +
+var advice = map[remote.Reason]string{
+	remote.Expired:  "This sign-in has expired. %s If it keeps happening, tell the administrator.",
+	remote.Replayed: "This sign-in was already used, for example by reloading or going back. %s",
+	remote.OtherBrowser: "This browser has no record of this sign-in. It may have taken too long, or have been used already. %s " +
 		"If it keeps happening, allow cookies for this site.",
-	idtoken.Untrusted:     "The server could not verify this sign-in. %s If it keeps happening, tell the administrator.",
-	idtoken.Misconfigured: "This sign-in does not match the server's registration. Tell the administrator.",
-	idtoken.Declined:      "The sign-in was canceled or declined before it reached this server. %s",
-	idtoken.Unreachable:   "The server cannot reach the service that signs you in. Wait a moment. %s",
+	remote.Untrusted:     "The server could not verify this sign-in. %s If it keeps happening, tell the administrator.",
+	remote.Misconfigured: "This sign-in does not match the server's registration. Tell the administrator.",
+	remote.Declined:      "The sign-in was canceled or declined before it reached this server. %s",
+	remote.Unreachable:   "The server cannot reach the service that signs you in. Wait a moment. %s",
 }
 
 // isSignInRefusal reports whether an error ends a launch or a sign-in.
 func (c *Call) isSignInRefusal(err error) bool {
-	_, refused := errors.AsType[idtoken.Refusal](err)
+	_, refused := errors.AsType[remote.Refusal](err)
 	return refused || workshop.IsInvalid(err) && (c.inLMS() || strings.HasPrefix(c.Path(), "/oidc/"))
 }
 
@@ -77,11 +77,11 @@ func (c *Call) RenderSignInRefusal(cause error, retry url.Values) error {
 	if c.inLMS() {
 		again = "Reload your course page in the LMS, and open the activity again."
 	}
-	status, reason, message := http.StatusForbidden, idtoken.Reason("not-admitted"), Sentence(cause)
-	if refusal, ok := errors.AsType[idtoken.Refusal](cause); ok {
+	status, reason, message := http.StatusForbidden, remote.Reason("not-admitted"), Sentence(cause)
+	if refusal, ok := errors.AsType[remote.Refusal](cause); ok {
 		reason, message = refusal.Reason, strings.Replace(advice[refusal.Reason], "%s", again, 1)
 	}
-	if reason == idtoken.Unreachable {
+	if reason == remote.Unreachable {
 		status = http.StatusBadGateway
 	}
 	if c.PendingTest() != "" {

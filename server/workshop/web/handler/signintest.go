@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/sso"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/store/signinstore"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/sso"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/store/signinstore"
 )
 
 // With a link from the operator, a browser can have its next sign-in or launch explained instead of performed.

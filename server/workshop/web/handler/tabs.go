@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
+	"quorumlab/server/workshop"
 )
 
 // tab is a link in a workshop's navigation.

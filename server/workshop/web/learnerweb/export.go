@@ -8,11 +8,11 @@ import (
 	"time"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/livestore"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/gradeweb"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/livestore"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/gradeweb"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // progressFile is a file of progress, as the site saves and loads them, with runs beside it.

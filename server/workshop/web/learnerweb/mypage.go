@@ -6,11 +6,11 @@ import (
 	"net/http"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/gradeweb"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/peopleweb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/gradeweb"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/peopleweb"
 )
 
 func ShowMyWorkshop(c *handler.Call) error {

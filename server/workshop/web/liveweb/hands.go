@@ -4,8 +4,8 @@ package liveweb
 import (
 	"net/http"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func SetHand(c *handler.Call) error {

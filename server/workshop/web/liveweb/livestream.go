@@ -7,8 +7,8 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/internal/live"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop/live"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // stream responds with server-sent events if the request accepts them, and otherwise with one frame.

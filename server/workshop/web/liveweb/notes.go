@@ -4,9 +4,9 @@ import (
 	"net/http"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/livestore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/livestore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // SendNote stores a note, lowers the learner's hand, or both. A note is only text: it never carries inputs.

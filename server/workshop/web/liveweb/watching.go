@@ -8,11 +8,11 @@ import (
 
 	"github.com/labstack/echo/v4"
 
-	"quorumlab/server/internal/live"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/livestore"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/live"
+	"quorumlab/server/workshop/store/livestore"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // WatchLease is how long a learner is told that somebody is watching. The watcher's page renews it.

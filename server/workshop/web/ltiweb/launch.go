@@ -11,14 +11,13 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/remote"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/signinweb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/signinweb"
 )
 
 // A launch takes three requests. The LMS sends the browser to /lti/login, and then posts a token to /lti/launch. Both
@@ -42,7 +41,7 @@ func GetKeySet(c *handler.Call) error {
 func findPlatform(c *handler.Call, issuer, clientID string) (*lti.Platform, error) {
 	all, err := c.Store.LTI.PlatformsOf(c.Ctx(), issuer, clientID)
 	if err == nil && len(all) != 1 {
-		err = idtoken.Refuse(idtoken.Misconfigured, "%d platforms are registered with the issuer %q and the client ID %q; "+
+		err = remote.Refuse(remote.Misconfigured, "%d platforms are registered with the issuer %q and the client ID %q; "+
 			"see `quorumlab class lti list`", len(all), issuer, clientID)
 	}
 	if err != nil {
@@ -72,7 +71,7 @@ func StartLaunch(c *handler.Call) error {
 		again := url.URL{Path: c.Subpath() + lti.LoginPath, RawQuery: login.Encode()}
 		return c.RenderPage(http.StatusOK, "lti-window", "Open the activity", handler.View{"Target": again.String()})
 	}
-	proof := idtoken.NewProof()
+	proof := remote.NewProof()
 	c.SetCookie(c.ProofCookie(proof.State(), string(proof)))
 	request := p.AuthRequest(login, c.PublicBase()+lti.LaunchPath, proof)
 	if !framed {
@@ -85,7 +84,7 @@ func StartLaunch(c *handler.Call) error {
 // verifyLaunch checks everything about the form's token, except which browser it is for.
 func verifyLaunch(c *handler.Call) (*lti.Platform, *lti.Launch, error) {
 	if problem := c.FormValue("error"); problem != "" {
-		return nil, nil, idtoken.Refuse(idtoken.Declined, "the LMS returned %q: %q", problem, c.FormValue("error_description"))
+		return nil, nil, remote.Refuse(remote.Declined, "the LMS returned %q: %q", problem, c.FormValue("error_description"))
 	}
 	token, client := c.FormValue("id_token"), "launch "+c.RealIP()
 	issuer, clientID, err := lti.Sender(token)
@@ -99,7 +98,7 @@ func verifyLaunch(c *handler.Call) (*lti.Platform, *lti.Launch, error) {
 		return nil, nil, err
 	}
 	launch, err := c.Tool.Verify(c.Ctx(), p, token)
-	if refusal, ok := errors.AsType[idtoken.Refusal](err); ok && refusal.Reason == idtoken.Untrusted {
+	if refusal, ok := errors.AsType[remote.Refusal](err); ok && refusal.Reason == remote.Untrusted {
 		c.FailAttempt(client) // each wrong signature makes the server fetch the platform's keys
 	}
 	if err != nil {
@@ -129,7 +128,7 @@ func CompleteLaunch(c *handler.Call) error {
 	if err != nil {
 		return err
 	}
-	proof := idtoken.Proof(cmp.Or(c.TakeProofCookie(c.FormValue("state")), c.FormValue("proof")))
+	proof := remote.Proof(cmp.Or(c.TakeProofCookie(c.FormValue("state")), c.FormValue("proof")))
 	if err := proof.Check(launch.Nonce); err != nil {
 		return err
 	} else if err := c.Store.SignIn.UseNonce(c.Ctx(), launch.Nonce); err != nil {

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/remote"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // A course can have links that were not made for its workshop: it was copied or inherited, or a designer has set it up.

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/staffchange"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/staffchange"
 )
 
 type courseView struct {

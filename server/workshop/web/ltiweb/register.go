@@ -4,11 +4,11 @@ import (
 	"errors"
 	"net/http"
 
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/remote"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // Dynamic registration fetches a URL that its caller supplies, so it needs a link from the operator.

@@ -8,14 +8,14 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/lti"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/ltistore"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/settingsweb"
-	"quorumlab/server/internal/workshop/web/signinweb"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/lti"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/store/ltistore"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/settingsweb"
+	"quorumlab/server/workshop/web/signinweb"
 )
 
 const staffLaunchLife = time.Hour
@@ -66,7 +66,7 @@ func loadStaffLaunch(c *handler.Call, ticket string) (*staffLaunch, error) {
 		s.platform, err = c.Store.LTI.Platform(c.Ctx(), s.PlatformID)
 	}
 	if errors.Is(err, workshop.ErrNone) {
-		return nil, idtoken.Refuse(idtoken.Expired, "the form's launch is unknown or older than %v", staffLaunchLife)
+		return nil, remote.Refuse(remote.Expired, "the form's launch is unknown or older than %v", staffLaunchLife)
 	} else if err != nil {
 		return nil, err
 	}

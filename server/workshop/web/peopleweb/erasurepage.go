@@ -4,8 +4,8 @@ package peopleweb
 import (
 	"net/http"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 const BrowserKeepsRuns = " This browser keeps its saved runs and command history until you clear the site's data."

@@ -4,9 +4,9 @@ import (
 	"context"
 	"net/http"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/staffchange"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/staffchange"
 )
 
 // ShowGroups lists the groups, and has a form for the dates of the selected one in each section.

@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"slices"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/sheet"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/sheet"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func ShowPeople(c *handler.Call) error {

@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/sheet"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/sheet"
 )
 
 const (

@@ -10,11 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/sheet"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/internal/workshop/web/staffchange"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/sheet"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/web/handler"
+	"quorumlab/server/workshop/web/staffchange"
 )
 
 // ImportRoster previews an import, or performs one that was confirmed.

@@ -7,9 +7,9 @@ import (
 	"time"
 	_ "time/tzdata" // the container image and Windows have no time zone database
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func CopyWorkshop(c *handler.Call) error {

@@ -4,10 +4,9 @@ import (
 	"net/http"
 	"net/url"
 
-	"quorumlab/server/internal/plans"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func DefaultRules(s *handler.Server) workshop.Rules {
@@ -24,7 +23,7 @@ func ShowNewWorkshop(c *handler.Call) error {
 
 func renderNewWorkshop(c *handler.Call, status int, rules workshop.Rules, form url.Values, problem error) error {
 	return c.RenderPage(status, "new", "New workshop", handler.View{
-		"Rules": rules, "Catalog": catalog.Catalog(c.Server, &workshop.Workshop{}, form), "Plans": plans.All, "Plan": form.Get("plan"),
+		"Rules": rules, "Catalog": catalog.Catalog(c.Server, &workshop.Workshop{}, form), "Plans": allPlans, "Plan": form.Get("plan"),
 		"Modules": catalog.Modules(c.Server, &workshop.Workshop{}, form), "HasModule": form.Has("module"),
 		"Problem": problem, "Folded": form.Get("plan") != "" && problem == nil,
 	})
@@ -54,7 +53,7 @@ func CreateWorkshop(c *handler.Call) error {
 // fillDraft adds the plan's sections and items to a new workshop, followed by the form's modules and other items.
 func fillDraft(s *handler.Server, w *workshop.Workshop, form url.Values) error {
 	last := ""
-	if plan := plans.Find(w.Plan); plan != nil {
+	if plan := findPlan(w.Plan); plan != nil {
 		for _, block := range plan.Sections {
 			last = workshop.NewID()
 			w.Sections = append(w.Sections, &workshop.Section{ID: last, Title: block.Title})
@@ -78,7 +77,7 @@ func fillDraft(s *handler.Server, w *workshop.Workshop, form url.Values) error {
 }
 
 func ShowTeachingNotes(c *handler.Call) error {
-	plan := plans.Find(c.Param("plan"))
+	plan := findPlan(c.Param("plan"))
 	if plan == nil {
 		return workshop.ErrNone
 	}

@@ -1,5 +1,4 @@
-// Package plans has ready-made workshops with teaching notes.
-package plans
+package settingsweb
 
 import (
 	"bytes"
@@ -11,20 +10,22 @@ import (
 	"github.com/yuin/goldmark/extension"
 )
 
-// Plan is a ready-made workshop.
-type Plan struct {
+// This file has ready-made workshops with teaching notes.
+
+// plan is a ready-made workshop.
+type plan struct {
 	ID, Title, Summary string
 	Minutes            int // including discussion and breaks
-	Sections           []Section
+	Sections           []planSection
 }
 
-// Section is a block of a plan. An item is an exercise's ID, or "lesson:" and a lesson's ID.
-type Section struct {
+// planSection is a block of a plan. An item is an exercise's ID, or "lesson:" and a lesson's ID.
+type planSection struct {
 	Title string
 	Items []string
 }
 
-func section(title, items string) Section { return Section{title, strings.Fields(items)} }
+func section(title, items string) planSection { return planSection{title, strings.Fields(items)} }
 
 var (
 	basics = section("Keys and leaders",
@@ -42,30 +43,30 @@ var (
 		"lesson:disaster force-new-cluster lesson:failure-scenarios incident-two-down")
 )
 
-// All lists the plans, the shortest first.
-var All = []Plan{
+// allPlans lists the plans, the shortest first.
+var allPlans = []plan{
 	{
 		ID: "90-minutes", Title: "90 minutes", Minutes: 90,
 		Summary:  "Leader election, quorum, and a first backup and restore.",
-		Sections: []Section{basics, quorum, backup},
+		Sections: []planSection{basics, quorum, backup},
 	},
 	{
 		ID: "half-day", Title: "Half a day", Minutes: 210,
 		Summary:  "Adds health checks, replacing a member, and etcd in Kubernetes.",
-		Sections: []Section{basics, quorum, membership, backup, kubernetes},
+		Sections: []planSection{basics, quorum, membership, backup, kubernetes},
 	},
 	{
 		ID: "full-day", Title: "A full day", Minutes: 450,
 		Summary:  "Adds replication, certificates, disk space and disaster recovery.",
-		Sections: []Section{basics, replication, quorum, membership, maintenance, backup, kubernetes, disaster},
+		Sections: []planSection{basics, replication, quorum, membership, maintenance, backup, kubernetes, disaster},
 	},
 }
 
-// Find returns nil for an unknown ID.
-func Find(id string) *Plan {
-	for i := range All {
-		if All[i].ID == id {
-			return &All[i]
+// findPlan returns nil for an unknown ID.
+func findPlan(id string) *plan {
+	for i := range allPlans {
+		if allPlans[i].ID == id {
+			return &allPlans[i]
 		}
 	}
 	return nil
@@ -75,7 +76,7 @@ func Find(id string) *Plan {
 var notes embed.FS
 
 // Notes renders the teaching notes: the plan's schedule, the preparation, and notes on each section.
-func (p *Plan) Notes() (template.HTML, error) {
+func (p *plan) Notes() (template.HTML, error) {
 	names := []string{p.ID, "preparation"}
 	for _, s := range p.Sections {
 		names = append(names, strings.ReplaceAll(strings.ToLower(s.Title), " ", "-"))

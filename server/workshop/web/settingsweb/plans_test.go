@@ -1,11 +1,11 @@
-package plans
+package settingsweb
 
 import (
 	"strings"
 	"testing"
 
-	"quorumlab/content"
-	"quorumlab/exercises"
+	"quorumlab/internal/course/content"
+	"quorumlab/internal/course/exercises"
 )
 
 func TestPlansFitTheCourseAndTheirTime(t *testing.T) {
@@ -24,7 +24,7 @@ func TestPlansFitTheCourseAndTheirTime(t *testing.T) {
 	for _, e := range all {
 		minutes[e.ID] = e.Minutes
 	}
-	for _, plan := range All {
+	for _, plan := range allPlans {
 		t.Run(plan.ID, func(t *testing.T) {
 			notes, err := plan.Notes()
 			if err != nil {

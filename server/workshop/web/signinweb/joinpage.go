@@ -5,9 +5,9 @@ import (
 	"errors"
 	"net/http"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/sheet"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/sheet"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func ShowJoin(c *handler.Call) error { return renderJoin(c, http.StatusOK, nil) }

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"net/http"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // ServeSignInTest shows the choice of tests, and starts one when it is posted.

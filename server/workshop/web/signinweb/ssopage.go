@@ -8,10 +8,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/idtoken"
-	"quorumlab/server/internal/sso"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/remote"
+	"quorumlab/server/workshop/sso"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // purposes are what happens once the provider has identified a person. The browser stores the purpose and its argument
@@ -47,7 +47,7 @@ func sendToProvider(c *handler.Call, purpose, argument string) error {
 	if c.SignIn == nil {
 		return workshop.ErrNone
 	}
-	proof := idtoken.NewProof()
+	proof := remote.NewProof()
 	target, err := c.SignIn.AuthRequest(c.Ctx(), c.PublicBase(), proof, c.FormValue("reauthenticate") != "")
 	if err != nil {
 		return err
@@ -63,7 +63,7 @@ func sendToProvider(c *handler.Call, purpose, argument string) error {
 
 // sessionSeal ties a sign-in to the session that began it. A site on a sibling domain can set cookies for this one, and
 // could otherwise link its owner's identity to the visitor's account.
-func sessionSeal(c *handler.Call, proof idtoken.Proof) string {
+func sessionSeal(c *handler.Call, proof remote.Proof) string {
 	return proof.Derive("session " + c.Session.Device + " " + c.Who.Instructor)
 }
 
@@ -72,15 +72,15 @@ func FinishSignIn(c *handler.Call) error {
 		return workshop.ErrNone
 	}
 	pending, _ := url.ParseQuery(c.TakeProofCookie(c.QueryParam("state"))) // a damaged cookie has no proof
-	proof, purpose := idtoken.Proof(pending.Get("proof")), pending.Get("for")
+	proof, purpose := remote.Proof(pending.Get("proof")), pending.Get("for")
 	switch {
 	case proof == "" || purposes[purpose] == nil:
-		return idtoken.Proof("").Check("")
+		return remote.Proof("").Check("")
 	case c.QueryParam("error") != "":
-		return idtoken.Refuse(idtoken.Declined, "the provider returned %q: %q", c.QueryParam("error"),
+		return remote.Refuse(remote.Declined, "the provider returned %q: %q", c.QueryParam("error"),
 			c.QueryParam("error_description"))
 	case (purpose == "own-account" || purpose == "own-entry") && pending.Get("session") != sessionSeal(c, proof):
-		return idtoken.Refuse(idtoken.OtherBrowser, "the session changed while an identity was being linked to it")
+		return remote.Refuse(remote.OtherBrowser, "the session changed while an identity was being linked to it")
 	}
 	if err := c.Store.SignIn.CheckNonce(c.Ctx(), proof.Nonce()); err != nil {
 		return err

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/signinstore"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/signinstore"
+	"quorumlab/server/workshop/web/handler"
 )
 
 func ShowStaff(c *handler.Call) error { return renderStaff(c, "") }

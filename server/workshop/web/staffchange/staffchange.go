@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/store/records"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/store/records"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 const (

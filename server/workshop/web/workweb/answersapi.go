@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/content"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/internal/course/content"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // SaveAnswer stores a learner's first answer to a question. The server marks a written question itself. It cannot

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"time"
 
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/catalog"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/catalog"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // examStatus uses durations instead of times, because a browser's clock can be wrong.

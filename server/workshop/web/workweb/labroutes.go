@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/headers"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/site/headers"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // ListLabs tells a page where the stored labs are, and which labs of the learner's workshop are missing.

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // runningAttempt returns the attempt in which the learner may fetch a sealed task now.

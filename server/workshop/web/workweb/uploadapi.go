@@ -10,10 +10,10 @@ import (
 
 	"github.com/labstack/echo/v4"
 
+	"quorumlab/internal/saved"
 	"quorumlab/lab/recording"
-	"quorumlab/server/internal/workshop"
-	"quorumlab/server/internal/workshop/web/handler"
-	"quorumlab/server/saved"
+	"quorumlab/server/workshop"
+	"quorumlab/server/workshop/web/handler"
 )
 
 // No handler in this file checks a deadline. Work is always stored, and package scoring decides what counts.

@@ -2,7 +2,7 @@
 
 import type { LogRecord } from "./record.ts";
 
-/** Entry of server/internal/logguide. */
+/** Entry of server/site/build. */
 export interface Entry {
   /** The anchor of its heading. */
   readonly id: string;

@@ -1,4 +1,4 @@
-/** Compares a block's output with the output that its lesson shows, by the rules of internal/shown. */
+/** Compares a block's output with the output that its lesson shows, by the rules of internal/course/content. */
 
 const ANY = "…";
 /** A lesson need not quote a notice about a known difference. */

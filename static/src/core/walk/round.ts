@@ -144,7 +144,7 @@ function replyTo(trace: Trace, request: Sent, before: number): Sent | undefined 
   });
 }
 
-/** A refusal carries no reason. These are the voter's checks, in the order of lab/internal/raftnode/election.go. */
+/** A refusal carries no reason. These are the voter's checks, in the order of lab/etcd/raftnode/election.go. */
 function refusalOf(voter: MemberView | undefined, { term = 0, index = 0, logTerm = 0 }: Sent): Refusal {
   if (voter === undefined) {
     return { reason: "unknown" };

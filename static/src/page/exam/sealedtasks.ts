@@ -1,4 +1,4 @@
-/** The tasks and runs of a sealed exam, which only the server has. See server/internal/workshop/sealedruns.go. */
+/** The tasks and runs of a sealed exam, which only the server has. See server/workshop/sealedruns.go. */
 
 import { signal } from "@preact/signals";
 import type { Recording, World } from "../../core/recording.ts";

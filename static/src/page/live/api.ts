@@ -1,4 +1,4 @@
-/** Requests and data of live teaching. The types mirror those in server/internal/workshop/web/liveweb. */
+/** Requests and data of live teaching. The types mirror those in server/workshop/web/liveweb. */
 
 import { member } from "../class/member.ts";
 import { at } from "../site.ts";

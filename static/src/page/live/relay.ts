@@ -5,7 +5,7 @@ import type { Phase, Reply } from "../../core/protocol.ts";
 import { type Recording, TICK_MICROS } from "../../core/recording.ts";
 import type { Lab } from "../lab.ts";
 
-/** `Update` in server/internal/up/recent. The server asks for a restart often enough to bound this page's memory. */
+/** `Update` in server/operate/up. The server asks for a restart often enough to bound this page's memory. */
 export interface Recent {
   readonly events: Event[];
   readonly now: number;

@@ -1,4 +1,4 @@
-/** Maps incident numbers to incidents, exactly as exercises/numbers.go does. */
+/** Maps incident numbers to incidents, exactly as internal/course/exercises/numbers.go does. */
 
 import { sha256 } from "@noble/hashes/sha2.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";

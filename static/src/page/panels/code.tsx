@@ -10,7 +10,7 @@ export function withCode(text: string): preact.ComponentChildren {
   return text.split(CODE).map((part, i) => (i % 2 === 1 ? <code key={i}>{part.split(" ").map(whole)}</code> : part));
 }
 
-/** Browsers break lines behind hyphens, and a flag that is cut there is not one any more (content/whole.go does the same to texts). */
+/** Browsers break lines behind hyphens, and a flag that is cut there is not one any more (internal/course/content/whole.go does the same to texts). */
 function whole(word: string, i: number): preact.ComponentChildren {
   const space = i > 0 ? " " : "";
   return /-./.test(word) && word.length <= 32 ? [space, <span class="whole">{word}</span>] : space + word;

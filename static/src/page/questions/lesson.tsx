@@ -1,4 +1,4 @@
-/** Replaces a lesson's static questions and puzzles, as content/questionhtml.go writes them, with marked ones. */
+/** Replaces a lesson's static questions and puzzles, as internal/course/content/questionhtml.go writes them, with marked ones. */
 
 import { render } from "preact";
 import { useMemo, useState } from "preact/hooks";

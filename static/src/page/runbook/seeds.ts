@@ -9,7 +9,7 @@ import type { ExerciseConfig } from "../config.ts";
 import { variantsOf } from "../course/variants.ts";
 import { strings } from "../strings.ts";
 
-/** Seeds go through the exercise's variants in turn, as in server/runbook. */
+/** Seeds go through the exercise's variants in turn, as in server/operate/runbook. */
 export async function trialsOf(exercise: ExerciseConfig, lab: string, script: string, seeds: number): Promise<Trial[]> {
   const { id, sha256, url, mayLose } = exercise;
   const variants = (await assigned(id))?.variants ?? (await variantsOf(exercise));

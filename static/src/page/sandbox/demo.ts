@@ -6,7 +6,7 @@
 import type { World } from "../../core/recording.ts";
 import { unknownDemo } from "../strings/sandbox.ts";
 
-/** Demo of server/internal/logguide. */
+/** Demo of server/site/build. */
 interface Demo {
   readonly message: string;
   readonly world: World;

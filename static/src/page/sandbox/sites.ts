@@ -1,4 +1,4 @@
-/** Reads declarations of sites, in the syntax of the flags --site and --rtt (internal/sitespec). */
+/** Reads declarations of sites, in the syntax of the flags --site and --rtt (internal/layout/sitespec). */
 
 import {
   MAX_MEMBERS,

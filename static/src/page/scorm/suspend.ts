@@ -1,7 +1,7 @@
 /**
  * The format of cmi.suspend_data, which holds at most 4,096 characters: `1.ATTEMPT.KEYS`, with one key for each
  * completed step. A key is a hash of the step's ID, so it stays valid when an updated package adds or moves steps.
- * MaxSteps in server/internal/scorm depends on these lengths.
+ * MaxSteps in server/site/build depends on these lengths.
  */
 
 import { sha256 } from "@noble/hashes/sha2.js";

@@ -6,7 +6,7 @@ import { at } from "../site.ts";
 import { read, write } from "../storage.ts";
 import { strings } from "../strings.ts";
 
-/** They are of the vocabulary of lab/condition; the page /reference/conditions/ has all of it. */
+/** They are of the vocabulary of lab/observe/condition; the page /reference/conditions/ has all of it. */
 const EXAMPLES = ["leader == m2", "not leader", "leader and leader != first.leader", "revision >= 20", "writes.unknown > 0", "all([m.applied == leader.applied for m in voters])"];
 const KEPT = "until.condition";
 

@@ -6,17 +6,15 @@ import (
 	"fmt"
 	"os"
 
+	"quorumlab/internal/test/built"
 	"quorumlab/internal/test/realetcd"
-	"quorumlab/internal/test/realetcd/labrun"
-	"quorumlab/internal/test/testlab"
-	"quorumlab/server/host"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 // labSide runs scripts in lab.wasm, so the results are reproducible.
 type labSide struct {
 	file   *string
-	module *host.Module
+	module *engine.Module
 }
 
 func newLabSide(flags *flag.FlagSet) *labSide {
@@ -29,7 +27,7 @@ func (l *labSide) load(ctx context.Context) error {
 	}
 	wasm, err := os.ReadFile(*l.file)
 	if err == nil {
-		l.module, err = host.Compile(ctx, wasm, testlab.CacheDir())
+		l.module, err = engine.Compile(ctx, wasm, built.CacheDir())
 	}
 	if err != nil {
 		return fmt.Errorf("-lab: %w; run `make lab`", err)
@@ -38,7 +36,7 @@ func (l *labSide) load(ctx context.Context) error {
 }
 
 func (l *labSide) run(ctx context.Context, s *realetcd.Script, seed uint64) (realetcd.Transcript, error) {
-	return labrun.Run(play.Within(ctx, l.module), s, seed)
+	return realetcd.RunInLab(engine.PlayWithin(ctx, l.module), s, seed)
 }
 
 func (l *labSide) judge(ctx context.Context, s *realetcd.Script, r *realetcd.Record) ([]realetcd.Comparison, error) {

@@ -15,9 +15,8 @@ import (
 
 	"quorumlab/internal/layout"
 	"quorumlab/internal/test/realetcd"
-	"quorumlab/internal/test/realetcd/labrun"
 	"quorumlab/internal/test/realetcd/layouts"
-	"quorumlab/server/play"
+	"quorumlab/server/engine"
 )
 
 func layoutsCommand(flags *flag.FlagSet) action {
@@ -144,7 +143,7 @@ func measureInLab(ctx context.Context, lab *labSide, record *layouts.Record, aga
 	}
 	fmt.Fprintf(os.Stderr, "Running %d trials of %s in the lab\n", len(due), record.Layout.Name)
 	_, err := concurrently(ctx, len(due), runtime.GOMAXPROCS(0), func(ctx context.Context, i int) (_ any, err error) {
-		due[i].Lab, err = labrun.Measure(play.Within(ctx, lab.module), due[i].Trial)
+		due[i].Lab, err = realetcd.MeasureInLab(engine.PlayWithin(ctx, lab.module), due[i].Trial)
 		return nil, err
 	})
 	if err != nil {

@@ -1,4 +1,4 @@
-package server
+package test
 
 import (
 	"go/ast"
@@ -17,28 +17,40 @@ import (
 )
 
 const (
-	workshopPath = "quorumlab/server/internal/workshop"
+	workshopPath = "quorumlab/server/workshop"
 	storePath    = workshopPath + "/store"
 	sqldbPath    = storePath + "/sqldb"
+	postgresPath = workshopPath + "/postgres"
+	startPath    = workshopPath + "/workshopserver"
 	webPath      = workshopPath + "/web"
 )
 
 var (
 	sqlPackages = []string{
 		"database/sql", "modernc.org/sqlite", "github.com/jackc", "github.com/riverqueue",
-		"quorumlab/server/internal/postgres", "quorumlab/server/internal/jobs",
+		postgresPath,
 	}
 	httpPackages = []string{"net/http", "github.com/labstack/echo", "html/template", "text/template"}
 )
 
-// workshopLayers lists the workshop packages from the bottom up, as ARCHITECTURE.md describes them. A pattern matches
-// what no earlier one has. The rules are about direct imports, because the upper packages reach SQL through the store.
+// workshopLayers lists the workshop packages from the bottom up. A pattern matches what no earlier one has.
+// The rules are about direct imports, because the upper packages reach SQL through the store.
 var workshopLayers = []struct {
 	pattern string
 	mustNot []string
 }{
+	{workshopPath + "/personname", slices.Concat(sqlPackages, httpPackages)},
+	{workshopPath + "/scoring", slices.Concat(sqlPackages, httpPackages)},
 	{workshopPath + "/sheet", slices.Concat(sqlPackages, httpPackages)},
 	{workshopPath, slices.Concat(sqlPackages, httpPackages)},
+	{workshopPath + "/edition", slices.Concat(sqlPackages, httpPackages)},
+	{workshopPath + "/metrics", sqlPackages},
+	{workshopPath + "/publicurl", sqlPackages},
+	{workshopPath + "/remote", sqlPackages},
+	{workshopPath + "/lti", sqlPackages},
+	{workshopPath + "/sso", sqlPackages},
+	{workshopPath + "/live", sqlPackages},
+	{postgresPath, httpPackages},
 	{sqldbPath, httpPackages},
 	{storePath + "/records", httpPackages},
 	{storePath + "/*store", httpPackages},
@@ -50,6 +62,7 @@ var workshopLayers = []struct {
 	{webPath + "/staffchange", sqlPackages},
 	{webPath + "/*web", sqlPackages},
 	{webPath, sqlPackages},
+	{startPath, nil},
 }
 
 // workshopLayerOf returns an index in workshopLayers, or -1.
@@ -75,16 +88,14 @@ func parseWorkshopPackages(t *testing.T, positions *token.FileSet) (all []worksh
 		names := strings.Split(word, ",")
 		p := workshopPackage{path: names[0]}
 		for _, name := range names[1:] {
-			name = filepath.Join("..", strings.TrimPrefix(p.path, "quorumlab/"), name)
+			name = filepath.Join(repository, strings.TrimPrefix(p.path, "quorumlab/"), name)
 			file, err := parser.ParseFile(positions, name, nil, parser.SkipObjectResolution)
 			if err != nil {
 				t.Fatal(err)
 			}
 			p.files = append(p.files, file)
 		}
-		if p.path != workshopPath+"/workshoptest" {
-			all = append(all, p)
-		}
+		all = append(all, p)
 	}
 	return all
 }
@@ -103,16 +114,15 @@ func TestWorkshopPackagesKeepToTheirLayers(t *testing.T) {
 	for _, p := range parseWorkshopPackages(t, token.NewFileSet()) {
 		layer := workshopLayerOf(p.path)
 		if layer < 0 {
-			t.Errorf("%s is in no layer: add it to workshopLayers and ARCHITECTURE.md", p.path)
+			t.Errorf("%s is in no layer: add it to workshopLayers", p.path)
 			continue
 		}
 		for node := range p.nodes {
 			if spec, ok := node.(*ast.ImportSpec); ok {
 				imported := strings.Trim(spec.Path.Value, `"`)
-				isAbove := workshopLayerOf(imported) > layer || imported == workshopPath+"/workshoptest"
+				isAbove := workshopLayerOf(imported) > layer
 				if isAbove || hasPrefix(imported, workshopLayers[layer].mustNot) {
-					t.Errorf("%s must not import %s; move the caller to a higher layer, or what it needs to a lower one "+
-						"(ARCHITECTURE.md#workshop-packages)", p.path, imported)
+					t.Errorf("%s must not import %s; move the caller to a higher layer, or what it needs to a lower one", p.path, imported)
 				}
 			}
 		}
@@ -132,7 +142,7 @@ func TestOnlyTheWorkshopStoreHasSQL(t *testing.T) {
 			text, ok := node.(*ast.BasicLit)
 			switch {
 			case !ok || !sqlText.MatchString(text.Value):
-			case hasPrefix(p.path, []string{storePath}):
+			case hasPrefix(p.path, []string{storePath, postgresPath}):
 				inStore++
 			default:
 				t.Errorf("%s: move this SQL to a method of a topic in the store: %s", positions.Position(text.Pos()), text.Value)
@@ -180,7 +190,7 @@ func TestNoWorkshopTypeHasOver100Methods(t *testing.T) {
 // without importing database/sql.
 func TestNoDatabaseHandleLeavesTheStore(t *testing.T) {
 	exports := map[string]string{}
-	for _, word := range goList(t, "{{.ImportPath}}={{.Export}}", "-export", "-deps", webPath, workshopPath+"/lms") {
+	for _, word := range goList(t, "{{.ImportPath}}={{.Export}}", "-export", "-deps", startPath) {
 		importPath, file, _ := strings.Cut(word, "=")
 		exports[importPath] = file
 	}
@@ -189,7 +199,7 @@ func TestNoDatabaseHandleLeavesTheStore(t *testing.T) {
 	checker := types.Config{Importer: importer.ForCompiler(positions, "gc", open)}
 	handle := regexp.MustCompile(`database/sql\.|/postgres\.DB\b|/sqldb\.(DB|Querier)\b`)
 	for _, p := range parseWorkshopPackages(t, positions) {
-		if hasPrefix(p.path, []string{storePath}) {
+		if hasPrefix(p.path, []string{storePath, postgresPath, startPath}) {
 			continue
 		}
 		info := &types.Info{Uses: map[*ast.Ident]types.Object{}}

@@ -1,4 +1,4 @@
-package play
+package author
 
 import (
 	"errors"
@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/internal/test/simtest/native"
 	"quorumlab/lab/recording"
+	"quorumlab/server/engine"
 )
 
 var (
@@ -74,9 +75,9 @@ func worldOfScript(t *testing.T, script string) recording.World {
 }
 
 // typeScript returns what the terminal shows, also if a line does not end.
-func typeScript(begin Begin, world recording.World, seed uint64, script string) (string, error) {
+func typeScript(begin engine.Begin, world recording.World, seed uint64, script string) (string, error) {
 	var output strings.Builder
-	player, err := StartIn("", begin, Options{
+	player, err := engine.StartPlayerIn("", begin, engine.PlayOptions{
 		World: world, Seed: seed, Patience: 30 * time.Minute,
 		OnOutput: func(_, text string) { output.WriteString(text) },
 	})
