@@ -45,7 +45,7 @@ func TestKubeadmPartsAlone(t *testing.T) {
 
 // Every phase in the real kubeadm's help is one of the lab's, and every flag without an effect says so.
 func TestKubeadmKnowsEveryPhase(t *testing.T) {
-	help, err := os.ReadFile("kubeadm/help.txt")
+	help, err := os.ReadFile("../kube/kubeadm/help.txt")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -70,7 +70,7 @@ func TestKubeadmKnowsEveryPhase(t *testing.T) {
 }
 
 func TestAdviceOnAMachineNamesNoMemberOfAnotherTopology(t *testing.T) {
-	table, err := os.ReadFile("shell/elsewhere.txt")
+	table, err := os.ReadFile("../machine/shell/elsewhere.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

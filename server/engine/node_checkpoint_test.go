@@ -17,7 +17,6 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/engine/checkpoint"
 	"quorumlab/server/released"
-	"quorumlab/server/verify"
 	"quorumlab/static/bundle"
 )
 
@@ -136,7 +135,7 @@ func TestReplaysDoNotDependOnCheckpoints_slow(t *testing.T) {
 	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: world, Ticks: 2500}
 	rec.Inputs = []recording.Input{{Tick: 1200, Data: []byte(`{"type":"line","text":"grow 40"}`)}}
 	want := must(module.Replay(t.Context(), rec, Options{}))
-	for name, engine := range map[string]verify.Engine{"wazero": module, "node": node} {
+	for name, engine := range map[string]replayer{"wazero": module, "node": node} {
 		dir := &checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
 		budget := NewBudget(memoryLimit)
 		check := func(situation string) {

@@ -9,7 +9,7 @@ import (
 // sample is the lesson that the guide for authors tells them to copy.
 func sample(t *testing.T) string {
 	t.Helper()
-	guide, err := os.ReadFile("README.md")
+	guide, err := os.ReadFile("../../../content/README.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,8 +1,9 @@
 package content
 
 import (
+	"io/fs"
 	"os"
-	"path/filepath"
+	"path"
 	"testing"
 
 	"go.yaml.in/yaml/v4"
@@ -16,7 +17,7 @@ type track struct {
 }
 
 func readTracks(t *testing.T) (tracks []track) {
-	text, err := os.ReadFile("tracks.yaml")
+	text, err := os.ReadFile("../../../content/tracks.yaml")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,12 +38,12 @@ func TestEveryLessonIsInATrack(t *testing.T) {
 			listed[step.Lesson] = true
 		}
 	}
-	lessons, _ := filepath.Glob("*/lesson.md")
+	lessons, _ := fs.Glob(Embedded(), "*/lesson.md")
 	if len(lessons) == 0 {
 		t.Fatal("found no lessons")
 	}
 	for _, file := range lessons {
-		if id := filepath.Dir(file); !listed[id] {
+		if id := path.Dir(file); !listed[id] {
 			t.Errorf("the lesson %s is in no track of tracks.yaml", id)
 		}
 	}

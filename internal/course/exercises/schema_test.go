@@ -18,8 +18,8 @@ import (
 )
 
 const (
-	schemaFile = "exercise.schema.json"
-	guideFile  = "README.md"
+	schemaFile = "../../../exercises/exercise.schema.json"
+	guideFile  = "../../../exercises/README.md"
 )
 
 // TestSchemaAndGuideAreFresh: both are made of the tables that exercise.yaml is

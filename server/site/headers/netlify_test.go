@@ -27,7 +27,7 @@ func TestNetlifyUsesTheReleaseToolchain(t *testing.T) {
 	if !regexp.MustCompile(`^\d+\.\d+\.\d+$`).MatchString(got) {
 		t.Errorf("GO_VERSION = %q, want a version with a patch number", got)
 	}
-	pinned, err := os.ReadFile("../../.go-version")
+	pinned, err := os.ReadFile("../../../.go-version")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,7 +39,7 @@ func TestNetlifyUsesTheReleaseToolchain(t *testing.T) {
 func TestNetlifyBuildsForThePublicURL(t *testing.T) {
 	build := netlifySetting(t, "command")
 	cmd := exec.Command("sh", "-c", build+" --dry-run")
-	cmd.Dir = "../.."
+	cmd.Dir = "../../.."
 	cmd.Env = append(os.Environ(), "URL=https://lab.example.org", "MAKEFLAGS=")
 	out, err := cmd.CombinedOutput()
 	if err != nil {

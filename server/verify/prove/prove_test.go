@@ -126,11 +126,11 @@ func TestLastMemberMakesProgress(t *testing.T) {
 func unsafe(t *testing.T, tag string) *engine.Module {
 	file := "dist/" + tag + ".wasm"
 	build := exec.Command("make", file)
-	build.Dir = "../.."
+	build.Dir = "../../.."
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
-	return compile(t, "../../"+file)
+	return compile(t, "../../../"+file)
 }
 
 // A build whose members answer reads without asking a quorum is found out, and so
