@@ -3,7 +3,6 @@ package cluster
 import (
 	"quorumlab/lab/cluster/controlplane"
 	"quorumlab/lab/etcd/etcdproc"
-	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/observe/explain"
 )
@@ -19,9 +18,6 @@ type startup struct {
 	etcd *etcdproc.Runtime
 }
 
-func (s startup) Rehearse(machine, name string, next shell.ProgramStart) (*kubeconfig.Context, error) {
-	if name == "etcd" {
-		return nil, s.etcd.Rehearse(s.etcd.Node(machine), next)
-	}
-	return s.Runtime.Rehearse(machine, name, next)
+func (s startup) RehearseEtcd(machine string) error {
+	return s.etcd.Rehearse(s.etcd.Node(machine), func() (shell.ProgramStart, error) { return s.NextStart(machine, "etcd") })
 }

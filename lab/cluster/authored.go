@@ -94,7 +94,7 @@ func (w *World) faultsFor(p *shell.Process) authoredFaults {
 // faultState is equal for equal states of the links, disks and ports.
 func (w *World) faultState() string {
 	var state strings.Builder
-	machines := append(w.presentMachines(), workstation)
+	machines := append(w.etcd.Machines(), workstation)
 	for _, from := range machines {
 		for _, to := range machines {
 			fmt.Fprint(&state, w.net.LinkState(from, to))

@@ -63,7 +63,7 @@ func (w *World) build() (err error) {
 	w.Emit(event.Event{
 		Type: event.World, Members: w.etcd.Names(), Addresses: addresses, Epoch: w.config.Epoch, Seed: w.config.Seed,
 	})
-	w.sites.Connect(w.presentMachines()...)
+	w.sites.Connect(w.etcd.Machines()...)
 	w.etcd.Boot()
 	for _, m := range w.fleet.All() {
 		m.Boot()
@@ -109,7 +109,7 @@ func (w *World) writeInitialData(ctx context.Context) error {
 	if host := w.config.FirstControlPlane(); host != "" {
 		return w.writeClusterObjects(ctx, host)
 	}
-	if w.config.Data != recording.Kubernetes || w.config.HasComputers() {
+	if w.config.Data != recording.Kubernetes || w.config.Topology == recording.Bare {
 		return nil
 	}
 	put, done := w.Writer(workstation)
@@ -129,7 +129,7 @@ func (w *World) writeClusterObjects(ctx context.Context, host string) error {
 	}
 	origin := w.origin(host)
 	origin.Emit = func(event.Event) {}
-	etcd := client.NewDialer(origin)(client.Config{Endpoints: clientURLs(w.etcd.Nodes()), TLS: secured})
+	etcd := client.NewDialer(origin)(client.Config{Endpoints: etcdproc.ClientURLs(w.etcd.Nodes()), TLS: secured})
 	defer etcd.Close()
 	cluster := w.kube.Cluster()
 	objects := cluster.Begin()
@@ -137,11 +137,4 @@ func (w *World) writeClusterObjects(ctx context.Context, host string) error {
 		return err
 	}
 	return w.kube.PreloadPods(objects)
-}
-
-func clientURLs(nodes []*etcdproc.Node) (urls []string) {
-	for _, n := range nodes {
-		urls = append(urls, n.ClientURL())
-	}
-	return urls
 }

@@ -25,7 +25,7 @@ func (w *World) buildShell() {
 	config := shell.Config{
 		Files:   w.files,
 		Home:    home,
-		HostEnv: w.environment,
+		HostEnv: w.etcd.Presets,
 		Emit: func(e event.Event) {
 			if e.Type == event.Exit {
 				w.why.LineEnded(e.Session, e.N, e.Code)
@@ -52,7 +52,7 @@ func (w *World) buildShell() {
 		Commands: map[string]shell.Command{
 			"etcdctl": func(p *shell.Process) int {
 				t := w.etcd.Tool(p)
-				t.Preset = w.environment(p.Host)
+				t.Preset = w.etcd.Presets(p.Host)
 				return w.runClient(p, func(dial client.Dialer) int { return etcdctl.Run(t, dial, w.etcd.Saved) })
 			},
 			"etcdutl": w.etcd.Etcdutl,
@@ -101,19 +101,6 @@ func (w *World) tickOf() (answered bool, ends time.Time) {
 	w.emitting.Lock()
 	defer w.emitting.Unlock()
 	return w.answered, w.born.Add(w.tickEnds)
-}
-
-// environment is what a machine's login sets: on the workstation the endpoints
-// of all members, on a member its own.
-func (w *World) environment(host string) map[string]string {
-	if w.config.HasComputers() {
-		return nil // nobody's node presets anything
-	}
-	if n := w.etcd.Node(host); n != nil {
-		scheme, _, _ := strings.Cut(n.ClientURL(), "://")
-		return map[string]string{"ETCDCTL_ENDPOINTS": scheme + "://127.0.0.1:2379"}
-	}
-	return map[string]string{"ETCDCTL_ENDPOINTS": strings.Join(clientURLs(w.etcd.Founders()), ",")}
 }
 
 // dialer makes clients that run on a host.

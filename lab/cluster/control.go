@@ -118,7 +118,7 @@ func (w *World) evaluate(c condition.Goal) (bool, string, error) {
 // Writer gives a way to write from a host to whoever leads now, else to any
 // member, over one connection.
 func (w *World) Writer(host string) (put func(ctx context.Context, key, value string) error, done func()) {
-	endpoints := clientURLs(w.etcd.Nodes())
+	endpoints := etcdproc.ClientURLs(w.etcd.Nodes())
 	if leader := w.etcd.Node(w.etcd.LeaderName()); leader != nil {
 		endpoints = []string{leader.ClientURL()}
 	}

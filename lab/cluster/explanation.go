@@ -7,6 +7,7 @@ import (
 	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/kube/kubectl"
+	"quorumlab/lab/machine"
 	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network"
 	"quorumlab/lab/observe/explain"
@@ -49,7 +50,8 @@ func (w *World) newExplainer(latency, fsync time.Duration) *explain.Explainer {
 		StartProblem: func(name, container string) string { return w.kube.StartProblem(name, container) },
 		Backends:     func(name string, port int) ([]string, bool) { return w.kube.Backends(name, port) },
 
-		BalancerConfig: func(name string) string { return w.kube.BalancerConfig(name) },
+		EtcdConfigFiles: func(m *machine.Machine) []string { return w.etcd.ConfigFiles(m) },
+		BalancerConfig:  func(name string) string { return w.kube.BalancerConfig(name) },
 	})
 }
 
@@ -61,6 +63,7 @@ func (w *World) explainedNodes() (nodes []explain.Node) {
 			Paused: s.Paused, Stopping: s.Stopping, Exit: cmp.Or(s.Failure, s.Why), Cause: past.Cause,
 			DataDir: past.DataDir, Token: past.Token, Restored: past.Restored, Founded: past.Started, Forced: past.Forced,
 			Founding: past.Number, Added: past.Joined, StartErr: past.Err, Replaced: past.Replaced,
+			Prefix: n.Terms.Prefix, FilesHost: n.Terms.FilesHost, FlagsNote: n.Terms.FlagsNote,
 		})
 	}
 	return nodes

@@ -123,7 +123,7 @@ func (w *World) action(in input) (func(), error) {
 func (w *World) open(in input) error {
 	if in.Host == "" {
 		in.Host = workstation
-		if w.config.HasComputers() {
+		if w.fleet.Named(w.config.Shell) != nil {
 			in.Host = w.config.Shell
 		}
 	}

@@ -89,7 +89,7 @@ func (w *World) Computers() []string { return w.fleet.Names() }
 // Power implements labctl.World.
 func (w *World) Power(name string, on bool) error {
 	switch m := w.fleet.Named(name); {
-	case !w.config.HasComputers():
+	case len(w.Computers()) == 0:
 		return errors.New("this cluster has no machines to power off or on; use lab kill or lab start")
 	case m == nil:
 		return fmt.Errorf("there is no machine %s; the machines are %s", name, strings.Join(w.Computers(), ", "))

@@ -11,15 +11,9 @@ import (
 
 func (w *World) newSites() *sites.Map {
 	return sites.New(w.config, sites.Environment{
-		Emit: w.Emit, Present: w.presentMachines, Link: w.net.LinkState, SetLink: w.setSiteLink,
+		Emit: w.Emit, Link: w.net.LinkState, SetLink: w.setSiteLink,
+		Present: func() []string { return w.etcd.Machines() },
 	})
-}
-
-func (w *World) presentMachines() []string {
-	if w.config.HasComputers() {
-		return w.fleet.Names()
-	}
-	return w.etcd.Names()
 }
 
 // setSiteLink changes a link for the sites. Distance is not a fault, so a new latency has a link event only if an
@@ -43,7 +37,7 @@ func (a authoredFaults) Sites() *sites.Map { return a.sites }
 func (a authoredFaults) PowerSite(site string, on bool) (err error) {
 	a.sites.SetOff(site, !on)
 	for _, name := range a.sites.Machines(site) {
-		if a.config.HasComputers() {
+		if a.fleet.Named(name) != nil {
 			err = errors.Join(err, a.Power(name, on))
 		} else if slices.Contains(a.etcd.Names(), name) {
 			a.record(!on, name, event.ChangedPower, "")
@@ -56,8 +50,8 @@ func (a authoredFaults) PowerSite(site string, on bool) (err error) {
 // CutSites is like sites.Map.SetCut, and records the links that it cuts.
 func (a authoredFaults) CutSites(from, to string, cut bool) {
 	var open [][2]string
-	for _, x := range a.presentMachines() {
-		for _, y := range a.presentMachines() {
+	for _, x := range a.etcd.Machines() {
+		for _, y := range a.etcd.Machines() {
 			if !a.net.LinkState(x, y).Cut {
 				open = append(open, [2]string{x, y})
 			}

@@ -22,7 +22,6 @@ const (
 // SetDiskFull fills the disk with a file, or removes that file.
 func (m *Machine) SetDiskFull(full bool) error {
 	switch {
-	case !m.HasOS():
 	case full:
 		err := cmp.Or(m.files.MkdirAll(path.Dir(fillerFile), 0o755), m.files.Allocate(fillerFile, files.DiskBytes))
 		if err != nil && !errors.Is(err, files.ErrNoSpace) {
@@ -40,9 +39,6 @@ func (m *Machine) LacksRoom() bool { return !m.files.HasRoom(minFreeBytes) }
 
 // SyncDisk marks the disk as full if the files leave no room on it, and reports whether that or its load changed.
 func (m *Machine) SyncDisk() (changed bool) {
-	if !m.HasOS() {
-		return false
-	}
 	_, full := m.Disk.State()
 	if changed = full == m.files.HasRoom(minFreeBytes); changed {
 		m.Disk.SetFull(!full)

@@ -39,15 +39,15 @@ type Fleet struct {
 // Changes increases whenever a process, a unit, a clock or a network setting may have changed.
 func (f *Fleet) Changes() uint64 { return f.changes.Load() }
 
-// Attach connects a machine that has no operating system of its own. It shares the workstation's files and is not
-// listed by All. Clusters without a topology consist of such machines.
+// Attach connects a machine that has no operating system of its own. It shares the workstation's files, is always
+// powered, and is not listed by All. Clusters without a topology consist of such machines.
 func (f *Fleet) Attach(name, ip string) *Machine {
-	return &Machine{Fleet: f, Host: f.Net.AddHost(name, ip), Disk: disk.New(f.Fsync), files: f.Files}
+	return &Machine{Fleet: f, Host: f.Net.AddHost(name, ip), Disk: disk.New(f.Fsync), files: f.Files, powered: true, boots: 1}
 }
 
 // Provision adds a machine with its own operating system. The machine is powered off.
 func (f *Fleet) Provision(name, ip string, role recording.Role) (*Machine, error) {
-	m := f.Attach(name, ip)
+	m := &Machine{Fleet: f, Host: f.Net.AddHost(name, ip), Disk: disk.New(f.Fsync)}
 	var err error
 	if m.files, err = f.Files.Machine(path.Join(Root, name)); err != nil {
 		return nil, err

@@ -31,7 +31,7 @@ type Machine struct {
 	Role    recording.Role // a label for the cluster diagram; it does not limit what the machine can run
 	Host    *network.Host
 	Disk    *disk.Disk
-	Systemd *systemd.Manager // nil unless HasOS
+	Systemd *systemd.Manager // nil without an operating system; see Fleet.Attach
 
 	files       *files.FS
 	stack       *nettools.Stack
@@ -67,7 +67,7 @@ func (m *Machine) AddAddress(address netip.Prefix) bool { return m.stack.AddAddr
 // RemoveAddress undoes AddAddress, and reports whether the interface had the address.
 func (m *Machine) RemoveAddress(ip string) bool { return m.stack.RemoveAddress(ip) }
 
-// Network returns the machine's firewall, traffic control and routes. It is nil unless HasOS.
+// Network returns the machine's firewall, traffic control and routes. It is nil without an operating system.
 func (m *Machine) Network() *nettools.Stack { return m.stack }
 
 // HasAddress reports whether an IP address is one of the machine's own.
@@ -80,9 +80,6 @@ func (m *Machine) Files() *files.FS { return m.files }
 
 // Now returns the time on the machine's wall clock.
 func (m *Machine) Now() time.Time { return m.Host.Now() }
-
-// HasOS reports whether the machine has its own files, services and power. See Fleet.Attach.
-func (m *Machine) HasOS() bool { return m.Systemd != nil }
 
 // WriteFile writes a file and creates its parent directories.
 func (m *Machine) WriteFile(name string, data []byte, mode fs.FileMode) error {
@@ -144,7 +141,7 @@ func (m *Machine) Boot() {
 	m.boots++
 	hooks, again := m.onBoot, m.boots > 1
 	m.mu.Unlock()
-	if again && m.HasOS() {
+	if again {
 		m.removeTemporaryFiles()
 		m.noteBoot()
 	}

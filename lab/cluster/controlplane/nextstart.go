@@ -17,7 +17,10 @@ func (rt *Runtime) HasStaticPod(host, name string) bool {
 
 // MisdirectedProbe is kubelet.Kubelet.MisdirectedProbe on a machine.
 func (rt *Runtime) MisdirectedProbe(host, name string) string {
-	return rt.Node(host).kubelet.MisdirectedProbe(name)
+	if n := rt.Node(host); n != nil {
+		return n.kubelet.MisdirectedProbe(name)
+	}
+	return ""
 }
 
 // NextStart returns how a program would be started after a reboot of its machine, or why it would not be. A program that

@@ -67,10 +67,7 @@ type Past struct {
 func (rt *Runtime) Past(n *Node) Past {
 	rt.mu.Lock()
 	defer rt.mu.Unlock()
-	past := Past{DataDir: n.starting, Cause: n.cause, Err: n.startErr}
-	if n.Machine.HasOS() {
-		past.DataDir = strings.TrimPrefix(n.starting, n.Machine.Files().Global("/"))
-	}
+	past := Past{DataDir: strings.TrimPrefix(n.starting, n.root), Cause: n.cause, Err: n.startErr}
 	if n.lastProc != nil {
 		id := n.lastProc.Identity()
 		h := rt.histories[id.History]

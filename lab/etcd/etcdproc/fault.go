@@ -234,7 +234,7 @@ func (rt *Runtime) SetFsync(name string, d time.Duration) error {
 // SyncDisks reports the disks that have been filled, cleaned or given new data since the last call.
 func (rt *Runtime) SyncDisks() {
 	for _, n := range rt.Nodes() {
-		changed := n.Machine.SyncDisk()
+		changed := rt.syncDisk(n)
 		if rt.refilled(n) {
 			rt.emitRefilled(n)
 		} else if changed {
@@ -249,7 +249,7 @@ func (rt *Runtime) SetFull(name string, full bool) error {
 	if err != nil {
 		return err
 	}
-	if err := n.Machine.SetDiskFull(full); err != nil {
+	if err := rt.setDiskFull(n, full); err != nil {
 		return err
 	}
 	rt.emitDisk(n, false)

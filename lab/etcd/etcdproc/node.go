@@ -19,6 +19,10 @@ import (
 // Node is the etcd state of one machine. It outlives the processes that run there.
 type Node struct {
 	Machine *machine.Machine
+	Terms   Terms
+
+	supervisor supervisor
+	root       string // of its machine in the simulation's filesystem; "" if it shares the workstation's files
 
 	number   int
 	name, ip string // ip is the address at boot; Machine.Address is the current one
@@ -46,7 +50,7 @@ type Node struct {
 	failure  string      // why a process exited before it had a member, until the next change of state
 	log      []string    // the latest lines; guarded by logMu
 	logMu    sync.Mutex
-	kept     *etcdProcess // by its supervisor; nil in other worlds
+	kept     *etcdProcess // the latest process that its machine has run; nil under a labSupervisor
 
 	interrupted bool // its process was running when SetPower switched the machine off
 }
@@ -77,16 +81,14 @@ func (h *history) continues(earlier *history) bool {
 func (n *Node) peerURL() string { return n.urls.Peer }
 
 // ClientURL returns the URL at which the lab's own clients reach the member.
-func (n *Node) ClientURL() string {
-	if listen := n.listen.Load(); listen != nil && n.Machine.HasOS() {
-		own := n.Machine.Address()
-		for _, url := range listen.Clients {
-			if ip, _ := member.BindAddress(url); ip == own || ip == "0.0.0.0" {
-				return strings.Replace(url, "//0.0.0.0", "//"+own, 1)
-			}
-		}
+func (n *Node) ClientURL() string { return n.supervisor.clientURL(n) }
+
+// ClientURLs returns the [Node.ClientURL] of each node.
+func ClientURLs(nodes []*Node) (urls []string) {
+	for _, n := range nodes {
+		urls = append(urls, n.ClientURL())
 	}
-	return n.urls.Client
+	return urls
 }
 
 // Name returns the name of the node's machine.
@@ -295,8 +297,8 @@ func (rt *Runtime) emitState(n *Node, state, why string) {
 			e.ID = n.founding
 		}
 	}
-	if n.Machine.HasOS() && state != "down" {
-		e.Path = strings.TrimPrefix(n.dataDir, n.Machine.Files().Global("/"))
+	if n.root != "" && state != "down" {
+		e.Path = strings.TrimPrefix(n.dataDir, n.root)
 	}
 	if n.number > rt.config.Members && !n.told {
 		n.told = true

@@ -4,25 +4,23 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"slices"
 
-	"quorumlab/lab/etcd/etcdconfig"
 	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/machine/shell"
 )
 
 // Rehearse takes the steps of a start that change nothing, and returns why a running member would not come back as
-// itself. next is how its supervisor would start it, and is ignored without an operating system.
-func (rt *Runtime) Rehearse(n *Node, next shell.ProgramStart) error {
+// itself. nextStart tells how a provisioned machine would start it.
+func (rt *Runtime) Rehearse(n *Node, nextStart func() (shell.ProgramStart, error)) error {
 	running := rt.Process(n)
 	if running == nil {
 		return nil
 	}
-	process := &etcdProcess{ProgramStart: next, rt: rt, node: n}
-	config, err := rt.nextConfig(process)
-	if err != nil {
+	process := &etcdProcess{rt: rt, node: n}
+	config, err := rt.nextConfig(process, nextStart)
+	if err != nil || config == nil {
 		return err
 	}
 	s, err := rt.newService(n, process, config)
@@ -42,19 +40,6 @@ func (rt *Runtime) Rehearse(n *Node, next shell.ProgramStart) error {
 		return err
 	}
 	return cmp.Or(keepsListening(s, running), rt.rehearseJoin(s, running))
-}
-
-func (rt *Runtime) nextConfig(p *etcdProcess) (*etcdconfig.Config, error) {
-	if !p.node.Machine.HasOS() {
-		rt.mu.Lock()
-		defer rt.mu.Unlock()
-		return etcdconfig.New(rt.Version(), maps.Clone(p.node.flags))
-	}
-	config, err := rt.loadConfig(p.node.Machine, p.ProgramStart)
-	if err != nil {
-		return nil, err
-	}
-	return config, cmp.Or(config.Validate(), p.mayWrite(config.DataDir), p.mayWrite(config.WALDir))
 }
 
 func (rt *Runtime) rehearseData(s *service) error {

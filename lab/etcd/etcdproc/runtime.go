@@ -16,7 +16,6 @@ import (
 	"quorumlab/lab/disk/files"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/etcd/client"
-	"quorumlab/lab/etcd/etcdconfig"
 	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/etcd/tool"
 	"quorumlab/lab/event"
@@ -56,6 +55,7 @@ type Environment struct {
 // Runtime tracks the etcd processes and data directories of a simulation. It is safe for concurrent use.
 type Runtime struct {
 	Environment
+	supervisor
 	config    *recording.World
 	net       *network.Network
 	files     *files.FS
@@ -80,6 +80,10 @@ func New(config *recording.World, env Environment) *Runtime {
 		Environment: env, config: config, net: env.Fleet.Net, files: env.Fleet.Files,
 		dirs: map[string]*disk.Dir{}, histories: map[string]*history{}, foundings: map[uint64]Founding{},
 	}
+	rt.supervisor = labSupervisor{rt}
+	if config.HasComputers() {
+		rt.supervisor = machineSupervisor{rt}
+	}
 	env.Fleet.Register("etcd", machine.Program{Start: rt.runEtcd, Command: rt.etcd, Listening: rt.listening})
 	env.Fleet.Register("etcdctl", machine.Program{Command: rt.etcdctl})
 	env.Fleet.Register("etcdutl", machine.Program{Command: rt.etcdutl})
@@ -90,29 +94,18 @@ func New(config *recording.World, env Environment) *Runtime {
 	return rt
 }
 
-// Boot reports the initial state of the nodes, and starts the members that have no supervisor.
+// Boot reports the initial state of the nodes, and has the supervisor start the initial members.
 func (rt *Runtime) Boot() {
 	for _, n := range rt.Nodes() {
 		rt.emitDisk(n, false)
 	}
 	for _, n := range rt.Nodes() {
-		if !rt.preinstalled(n) {
+		if rt.preinstalled(n) {
+			rt.startFounder(n)
+		} else {
 			rt.emitState(n, "down", "not installed")
-		} else if !n.Machine.HasOS() {
-			if err := rt.start(n, rt.initialConfig(n)); err != nil {
-				panic(fmt.Sprintf("a fresh member does not start: %v", err))
-			}
 		}
 	}
-}
-
-// initialConfig returns the configuration of a founder that has no supervisor.
-func (rt *Runtime) initialConfig(n *Node) *etcdconfig.Config {
-	if len(n.flags) == 0 && rt.Version() == etcdversion.Default { // parsing adds 200 kB per member to a startup image
-		return etcdconfig.Default()
-	}
-	config, _ := etcdconfig.New(rt.Version(), n.flags) // the world's timeouts have been checked
-	return config
 }
 
 // Version returns the release of the members and tools that no binary or image selects.
@@ -147,19 +140,8 @@ func (rt *Runtime) Nodes() []*Node {
 }
 
 func (rt *Runtime) newNode(number int, urls recording.Machine) *Node {
-	n := &Node{number: number, name: urls.Name, ip: urls.IP(), urls: urls, Machine: rt.Fleet.Named(urls.Name)}
-	if n.Machine == nil {
-		n.Machine = rt.Fleet.Attach(n.name, n.ip)
-		n.host = n.Machine.Host
-	} else {
-		n.host = n.Machine.Host.Process() // other programs keep their connections when etcd exits
-		n.Machine.OnPowerOff(func() { rt.emitState(n, "down", "no power") })
-		n.Machine.OnBoot(func() {
-			if rt.State(n).Why == "no power" {
-				rt.emitState(n, "down", "not started since the boot")
-			}
-		})
-	}
+	n := &Node{number: number, name: urls.Name, ip: urls.IP(), urls: urls, supervisor: rt.supervisor}
+	rt.place(n)
 	n.dataDir, n.flags = path.Join(Home, n.name+".etcd"), rt.timeoutFlags()
 	n.id = api.MemberID([]string{n.peerURL()}, rt.config.Token)
 	for _, pair := range [][2]string{{recording.Workstation, n.name}, {n.name, recording.Workstation}} {
@@ -180,9 +162,7 @@ func (rt *Runtime) ensureNode(number int, urls recording.Machine) *Node {
 		n = rt.newNode(number, urls)
 		rt.emitState(n, "down", "new")
 		rt.emitDisk(n, false)
-		if !n.Machine.HasOS() {
-			rt.Fleet.Sites.Connect(n.name)
-		}
+		rt.connect(n)
 	}
 	return n
 }
@@ -194,23 +174,9 @@ func (rt *Runtime) nodeOn(m *machine.Machine) *Node {
 	return rt.ensureNode(number, recording.Machine{Name: m.Name(), Client: url(clientPort), Peer: url(peerPort)})
 }
 
-// nodeToStart returns the node that `lab start` names, which may be a spare.
-func (rt *Runtime) nodeToStart(name string) (*Node, error) {
-	for i := rt.config.Members + 1; i <= recording.MaxMembers && !rt.config.HasComputers(); i++ {
-		if urls := rt.config.Machine(i); urls.Name == name {
-			return rt.ensureNode(i, urls), nil
-		}
-	}
-	return rt.Lookup(name)
-}
-
-// Spare names the machines that are not there yet: a world has room for
-// recording.MaxMembers.
+// Spare returns the names of the machines that `lab start` can add.
 func (rt *Runtime) Spare() (names []string) {
-	if rt.config.HasComputers() {
-		return nil // all of its machines are there
-	}
-	for i := 1; i <= recording.MaxMembers; i++ {
+	for i := 1; i <= rt.capacity(); i++ {
 		if name := rt.config.Machine(i).Name; rt.Node(name) == nil {
 			names = append(names, name)
 		}

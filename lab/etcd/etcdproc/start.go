@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"math/rand/v2"
 	"time"
 
@@ -21,38 +20,17 @@ func (rt *Runtime) Start(name string, flags map[string]string) error {
 	if err := rt.Fleet.Sites.RequirePower(name); err != nil {
 		return err
 	}
-	n, err := rt.nodeToStart(name)
+	for i := rt.config.Members + 1; i <= rt.capacity(); i++ {
+		if spare := rt.config.Machine(i); spare.Name == name {
+			return rt.requestStart(rt.ensureNode(i, spare), flags)
+		}
+	}
+	n, err := rt.Lookup(name)
 	if err != nil {
 		return err
 	}
-	if n.Machine.HasOS() {
-		return rt.startSupervised(n, flags)
-	}
-	if flags["initial-cluster-state"] == "existing" {
-		time.Sleep(joinAfter)
-	}
-	if state := rt.State(n); state.Stopping && state.Process != nil {
-		return fmt.Errorf("%s is still stopping; start it when it is down", n.name)
-	}
-	if rt.Process(n) != nil {
-		return fmt.Errorf("%s is already running", n.name)
-	}
-	merged := map[string]string{}
-	rt.mu.Lock()
-	maps.Copy(merged, n.flags)
-	rt.mu.Unlock()
-	maps.Copy(merged, flags)
-	config, err := etcdconfig.New(rt.Version(), merged)
-	if err != nil {
-		return rt.failed(n, event.CauseConfig.Wrap(err))
-	}
-	return rt.start(n, config)
+	return rt.requestStart(n, flags)
 }
-
-// joinAfter is how long a process works on its data directory before it asks
-// who belongs to the cluster it joins (seen in a log of etcd 3.6.16: 23 ms).
-// Whoever it asks has heard by then of a member that was added right before.
-const joinAfter = 25 * time.Millisecond
 
 // start starts a member's process with etcd's flags. The error is what the real
 // one prints before it exits. The caller has made sure that none runs.
@@ -97,7 +75,7 @@ func (rt *Runtime) start(n *Node, config *etcdconfig.Config) error {
 	if err != nil {
 		return rt.failed(n, err)
 	}
-	if s.behind || s.InitialCorruptCheck && !n.Machine.HasOS() {
+	if s.behind || s.awaitsCorruptCheck {
 		return rt.survives(n)
 	}
 	return nil
@@ -155,7 +133,7 @@ func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identit
 		Settings: s.Config, PublishedName: s.Name, AdvertiseClients: etcdconfig.Split(s.AdvertiseClientURLs),
 		Listen: s.listenURLs(), ClientPort: port, ClientTLS: s.clientTLS, PeerTLS: s.peerTLS, PeerDialTLS: s.dialTLS,
 		ElectionTimeout: s.ElectionTimeout, HeartbeatInterval: s.HeartbeatInterval,
-		QuotaBytes: s.QuotaBackendBytes, LaxReconfig: !s.StrictReconfigCheck, QuickStop: n.Machine.HasOS(),
+		QuotaBytes: s.QuotaBackendBytes, LaxReconfig: !s.StrictReconfigCheck, QuickStop: s.quickStop,
 		SnapshotCount: s.SnapshotCount, CatchUpEntries: s.CatchUpEntries,
 		Share: &h.share, Emit: rt.Emit, Changed: rt.Changed, Clock: rt.Fleet.Clock,
 		NameOf:   func(ip string) string { return rt.nameOrFormerName(n, ip) },
@@ -167,25 +145,7 @@ func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identit
 		return err
 	}
 	rt.mu.Lock()
-	n.proc, n.lastProc, n.command = p, p, s.commandLine()
+	n.proc, n.lastProc, n.command = p, p, rt.commandLine(s)
 	rt.mu.Unlock()
 	return nil
-}
-
-// startSupervised is `lab start` on a provisioned machine: it restores the power or starts the etcd unit.
-func (rt *Runtime) startSupervised(n *Node, flags map[string]string) error {
-	switch m := n.Machine; {
-	case len(flags) > 0:
-		return fmt.Errorf("%s reads its etcd flags from a manifest or unit file; change them there", n.name)
-	case !m.Powered():
-		m.Boot()
-		return nil
-	case rt.Process(n) != nil:
-		return fmt.Errorf("%s is already running", n.name)
-	}
-	err := n.Machine.Systemd.StartUnit("etcd")
-	if err != nil && n.Machine.Knows("kubelet") {
-		return fmt.Errorf("the kubelet on %s runs etcd whenever its manifest is in /etc/kubernetes/manifests", n.name)
-	}
-	return err
 }

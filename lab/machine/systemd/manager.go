@@ -95,7 +95,11 @@ func New(machine Machine) *Manager {
 }
 
 // StartProblem returns why a unit's latest command could not be executed, or "" if it was or the unit is stopped.
+// A nil Manager has no units.
 func (m *Manager) StartProblem(name string) string {
+	if m == nil {
+		return ""
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if u := m.peek(name); u != nil && u.invalid && !u.masked && len(u.warnings) > 0 {
@@ -148,7 +152,11 @@ func (m *Manager) broadcast() {
 }
 
 // Active reports whether a unit is active.
+// A nil Manager has no units.
 func (m *Manager) Active(name string) bool {
+	if m == nil {
+		return false
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	u := m.units[named(name)]
@@ -301,7 +309,11 @@ func (m *Manager) report(u *unit, priority int, format string, args ...any) {
 func (u *unit) label() string { return strings.TrimSuffix(u.name+" - "+u.get("Description"), " - ") }
 
 // NeedsReload reports whether a loaded unit's files have changed since systemd read them.
+// A nil Manager has no units.
 func (m *Manager) NeedsReload(name string) bool {
+	if m == nil {
+		return false
+	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	u := m.units[named(name)]

@@ -26,6 +26,8 @@ type Startup interface {
 	NextStart(machine, program string) (shell.ProgramStart, error)
 	// Rehearse returns why that start would fail, or else the kubeconfig that the program would use, if any.
 	Rehearse(machine, program string, next shell.ProgramStart) (*kubeconfig.Context, error)
+	// RehearseEtcd returns why a running member would not come back as itself after a restart.
+	RehearseEtcd(machine string) error
 	// MisdirectedProbe returns the address of a probe that misses a static Pod which is serving, or "".
 	MisdirectedProbe(machine, program string) string
 	// Kubeconfig reads a kubeconfig on a machine.

@@ -14,7 +14,6 @@ import (
 	"quorumlab/lab/event"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/machine"
-	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/network/secure"
 	"quorumlab/lab/observe/damage"
 	"quorumlab/lab/recording"
@@ -123,19 +122,12 @@ func (a *audit) checkPrograms() {
 }
 
 func (a *audit) checkEtcdRestart(one *seat) {
-	var next shell.ProgramStart
-	var err error
-	if one.node.HasOS() {
-		next, err = a.startup.NextStart(one.name, "etcd")
-	}
-	if err == nil && (!one.node.HasOS() || next.Args != nil) {
-		_, err = a.startup.Rehearse(one.name, "etcd", next)
-	}
+	err := a.startup.RehearseEtcd(one.name)
 	causes := a.outsideVolume(one.node)
 	if err != nil {
 		causes = append(causes, a.cannotStart(one.node.Machine, "etcd", etcdOn(one.node), "restart", err))
 	}
-	if one.node.HasOS() && one.node.Process.Joined() {
+	if one.node.Process.Joined() {
 		causes = append(causes, a.misdirectedProbe(one.name, "etcd")...)
 	}
 	a.add(damage.Restart, "etcd", causes, one.name)

@@ -95,7 +95,7 @@ func (s *survey) unusable(holder party, err error) cause {
 // notAPair returns the clause for two files that are not a certificate and its key, and the later change of the two.
 func (s *survey) notAPair(host string, pair *secure.PairError) (string, origin) {
 	clause := fmt.Sprintf("%s and %s {are} mismatched", code(pair.Cert), code(pair.Key))
-	if m := s.Fleet.Named(host); m == nil || !m.HasOS() { // such members share the workstation's files
+	if s.Fleet.Named(host) == nil { // such members share the workstation's files
 		return clause, origin{}
 	}
 	return "On " + host + ", " + clause, later(s.originOfFile(host, pair.Cert), s.originOfFile(host, pair.Key))
@@ -104,10 +104,7 @@ func (s *survey) notAPair(host string, pair *secure.PairError) (string, origin) 
 // startedWithWrongPair refines the cause of a failed start.
 func startedWithWrongPair(c cause, n *Node, pair *secure.PairError) cause {
 	c.lesson = onTLS
-	c.lead += fmt.Sprintf(" It had tried to load %s with the key %s.", code(pair.Cert), code(pair.Key))
-	if !n.HasOS() {
-		c.lead += " `lab start` keeps those flags of the last successful start that you do not give again."
-	}
+	c.lead += fmt.Sprintf(" It had tried to load %s with the key %s.", code(pair.Cert), code(pair.Key)) + n.FlagsNote
 	return c
 }
 

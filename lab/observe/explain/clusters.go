@@ -126,7 +126,7 @@ func (s *survey) separateClusters() []cause {
 	var started int64
 	for _, n := range odd {
 		c.origin = later(c.origin, later(s.known(n.Restored), s.known(n.Founded)))
-		if n.HasOS() && n.Restored.At == 0 {
+		if n.Restored.At == 0 {
 			c.origin = later(c.origin, s.originOfText(n.Machine, "etcd", "--initial-cluster="))
 		}
 		started = max(started, s.Explainer.running[change{n.Name(), "etcd"}])
@@ -137,7 +137,7 @@ func (s *survey) separateClusters() []cause {
 		}
 	} else if odd[0].Restored.At == 0 && !s.predatesRestore() {
 		c.lesson = onStartErrors
-	} else if odd[0].HasOS() && len(odd[0].Process.Identity().Members) == 1 {
+	} else if odd[0].FilesHost == odd[0].Name() && len(odd[0].Process.Identity().Members) == 1 {
 		c.lesson = onSeparateRestores
 	}
 	if forced := find(slices.Concat(s.clusters...), func(n *Node) bool { return n.Forced }); forced != nil {

@@ -26,6 +26,8 @@ type Environment struct {
 	Nodes    func() []Node
 	// Process returns the etcd that runs on a machine, or nil.
 	Process func(name string) *member.Member
+	// EtcdConfigFiles returns where etcd's flags usually are, or nil if they come from the command that starts it.
+	EtcdConfigFiles func(*machine.Machine) []string
 	// Host returns the network interface of a machine or of the workstation.
 	Host func(name string) *network.Host
 	// NameAt returns the name that events use for an address, even if its machine does not exist yet.
@@ -57,6 +59,8 @@ type Node struct {
 	Exit             string      // if etcd is not running: "stopped", "killed", or the error that it exited with
 	Cause            event.Cause // of that error, if it has a known one
 	StartErr         error       // that error, if it occurred while starting
+
+	Prefix, FilesHost, FlagsNote string // see etcdproc.Terms
 
 	// These describe its latest start. If it is not running, its identity is that in its data directory.
 	DataDir  string

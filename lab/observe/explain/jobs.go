@@ -44,7 +44,7 @@ func (x *Explainer) jobEnded(u *Use, suspects []*call, exit int) {
 
 // unitMistakes reports the learner's timers that do not elapse, and services that fail. whyDown covers etcd's own.
 func (s *survey) unitMistakes(m *machine.Machine) (all []cause) {
-	if !m.HasOS() || !m.Powered() {
+	if !m.Powered() {
 		return nil
 	}
 	for _, file := range m.Files().Glob(unitDir + "*") {

@@ -20,8 +20,8 @@ type forcedStart struct {
 }
 
 // forcingLine returns the line of a machine's configuration that sets --force-new-cluster, or nil.
-func forcingLine(n *Node) *configLine {
-	for _, line := range configLines(n.Machine, "etcd") {
+func (x *Explainer) forcingLine(n *Node) *configLine {
+	for _, line := range x.configLines(n.Machine, "etcd") {
 		_, rest, found := strings.Cut(strings.ReplaceAll(strings.ToLower(line.text), "_", "-"), "force-new-cluster")
 		if found && !strings.HasPrefix(strings.TrimLeft(rest, `="'`), "false") {
 			return &line
@@ -49,7 +49,7 @@ func (x *Explainer) learnForcedOut(name string, remaining []string, at int64) {
 
 func (x *Explainer) forcedStartOf(n *Node, at int64) forcedStart {
 	by := x.originOf(n.Name(), event.ChangedStart, "etcd").by
-	if line := forcingLine(n); line != nil && line.file == manifestOf("etcd") {
+	if line := x.forcingLine(n); line != nil && line.file == manifestOf("etcd") {
 		by = x.originOfText(n.Machine, "etcd", line.text).by
 	}
 	return forcedStart{n.Name(), origin{at, by}}
@@ -57,10 +57,10 @@ func (x *Explainer) forcedStartOf(n *Node, at int64) forcedStart {
 
 // forgottenFlag reports a --force-new-cluster that would apply again at the next start.
 func (s *survey) forgottenFlag(n *Node) []cause {
-	if !n.HasOS() || n.Last == nil || !n.Last.Inspect().Forced() {
+	if n.Last == nil || !n.Last.Inspect().Forced() {
 		return nil
 	}
-	line := forcingLine(n)
+	line := s.forcingLine(n)
 	if line == nil {
 		return nil
 	}

@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"slices"
 	"strings"
 
 	"quorumlab/lab/event"
@@ -32,7 +31,7 @@ func (x *Explainer) originOfFile(host, file string) origin {
 
 // originOfText returns the latest edit that put a text into a program's configuration.
 func (x *Explainer) originOfText(m *machine.Machine, program, text string) (latest origin) {
-	for _, line := range configLines(m, program) {
+	for _, line := range x.configLines(m, program) {
 		if strings.Contains(line.text, text) {
 			latest = later(latest, x.known(x.Fleet.Record.OfText(m.Name(), line.file, line.text)))
 		}
@@ -42,7 +41,7 @@ func (x *Explainer) originOfText(m *machine.Machine, program, text string) (late
 
 // originOfFlag returns the origin of the line in a program's configuration whose flag or value a text mentions.
 func (x *Explainer) originOfFlag(m *machine.Machine, program, text string) (latest origin) {
-	for _, line := range configLines(m, program) {
+	for _, line := range x.configLines(m, program) {
 		if line.flag != "" && (strings.Contains(text, line.flag) || line.isIn(text)) {
 			latest = later(latest, x.known(x.Fleet.Record.OfText(m.Name(), line.file, line.text)))
 		}
@@ -107,18 +106,13 @@ func (l configLine) isIn(text string) bool {
 	return strings.HasPrefix(value, "/") && strings.Contains(text, value+":")
 }
 
-// configFiles returns where a program's flags usually are.
-func configFiles(m *machine.Machine, program string) []string {
-	if program != "etcd" || exists(m, manifestOf(program)) {
-		return []string{manifestOf(program)}
+// configLines returns the lines of the files in which a program's flags usually are, except comments.
+func (x *Explainer) configLines(m *machine.Machine, program string) (lines []configLine) {
+	files := []string{manifestOf(program)}
+	if program == "etcd" {
+		files = x.EtcdConfigFiles(m)
 	}
-	return slices.Concat([]string{"/etc/etcd/etcd.env", "/etc/default/etcd", unitDir + "etcd.service"},
-		m.Files().Glob(unitDir+"etcd.service.d/*.conf"))
-}
-
-// configLines returns the lines of configFiles, except comments.
-func configLines(m *machine.Machine, program string) (lines []configLine) {
-	for _, file := range configFiles(m, program) {
+	for _, file := range files {
 		content, _ := m.Files().ReadFile(file) // it need not exist
 		for text := range strings.Lines(string(content)) {
 			line, start := configLine{file: file, text: text}, strings.TrimPrefix(strings.TrimSpace(text), "- ")

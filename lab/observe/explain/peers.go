@@ -16,7 +16,7 @@ func (s *survey) lostAddress(from, to *seat) (causes []cause) {
 	local, remote := from.node.Process.Inspect().StreamAddresses(to.node.ID)
 	for i, one := range []*seat{from, to} {
 		ip := []string{local, remote}[i]
-		if ip == "" || !one.node.HasOS() || slices.Contains(one.node.Host.Addresses(), ip) {
+		if ip == "" || one.node.Network() == nil || slices.Contains(one.node.Host.Addresses(), ip) {
 			continue
 		}
 		causes = append(causes, cause{

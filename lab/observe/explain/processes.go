@@ -68,20 +68,16 @@ func (s *survey) whyDown(n *Node) []cause {
 	return append(causes, damage...)
 }
 
-// etcdOn names a member's process. Without an operating system, the member is all there is.
-func etcdOn(n *Node) string {
-	if n.HasOS() {
-		return "etcd on " + n.Name()
-	}
-	return n.Name()
-}
+// etcdOn names a member's process.
+func etcdOn(n *Node) string { return n.Prefix + n.Name() }
 
 // aboutEtcd sets the clause for a state of a member's process.
 func (c cause) aboutEtcd(n *Node, state string) cause {
-	if n.HasOS() {
-		return c.about(n.Name(), "etcd on %s {is} "+state, "etcd on %s {is} "+state)
+	if n.Prefix == "" { // the names are the subject
+		return c.about(n.Name(), "%s {is} "+state, "%s {are} "+state)
 	}
-	return c.about(n.Name(), "%s {is} "+state, "%s {are} "+state)
+	clause := n.Prefix + "%s {is} " + state
+	return c.about(n.Name(), clause, clause)
 }
 
 var exitStates = map[string]string{"stopped": "stopped", "killed": "down"}
@@ -146,7 +142,7 @@ func (s *survey) unsupervised(m *machine.Machine, program string) (causes []caus
 
 // notExecuted returns why systemd fails before etcd itself runs.
 func notExecuted(n *Node) []cause {
-	if !n.HasOS() || n.Systemd.StartProblem("etcd.service") == "" {
+	if n.Systemd.StartProblem("etcd.service") == "" {
 		return nil
 	}
 	return []cause{{
@@ -238,11 +234,11 @@ func (s *survey) failure(n *Node) cause {
 	if c.kind == "crashed" {
 		c.lead += " Its disk has room again."
 	}
-	if (c.kind == "config" || n.Cause == "") && n.HasOS() {
+	if c.kind == "config" || n.Cause == "" {
 		c.origin = cmp.Or(s.originOfFlag(n.Machine, "etcd", n.Exit), c.origin)
 	}
-	if start := s.originOf(n.Name(), event.ChangedStart, "etcd"); c.kind == "config" && !n.HasOS() {
-		c.origin = start
+	if c.kind == "config" && s.EtcdConfigFiles(n.Machine) == nil {
+		c.origin = s.originOf(n.Name(), event.ChangedStart, "etcd")
 	}
 	if pair, ok := errors.AsType[*secure.PairError](n.StartErr); ok {
 		return startedWithWrongPair(c, n, pair)
@@ -256,10 +252,11 @@ func (s *survey) failure(n *Node) cause {
 // changeSinceExit says why the error of a member's latest exit may no longer apply, or returns "".
 func (s *survey) changeSinceExit(n *Node) string {
 	exited := s.failures[n.Name()].last
-	if !n.HasOS() || exited == 0 {
+	files := s.EtcdConfigFiles(n.Machine)
+	if files == nil || exited == 0 {
 		return ""
 	}
-	for _, file := range configFiles(n.Machine, "etcd") {
+	for _, file := range files {
 		if s.originOfFile(n.Name(), file).at > exited {
 			return "Its configuration has changed"
 		}

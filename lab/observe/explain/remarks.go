@@ -37,10 +37,10 @@ func (s *survey) remarks() (all []cause) {
 // suspectEdit names the learner's latest change to the configuration of a member that has left its cluster since. The
 // change may have removed a setting, which leaves no line to blame.
 func (s *survey) suspectEdit(n *Node) (all []cause) {
-	if !n.HasOS() || !s.isOutsider(n) || s.known(n.Founded).by.Line == "" {
+	if !s.isOutsider(n) || s.known(n.Founded).by.Line == "" {
 		return nil
 	}
-	for _, file := range configFiles(n.Machine, "etcd") {
+	for _, file := range s.EtcdConfigFiles(n.Machine) {
 		if edit := s.originOfFile(n.Name(), file); edit.by.Line != "" && edit.at < n.Founded.At {
 			all = append(all, cause{
 				lesson: onStartErrors, evidence: evidence{member: n.Name()}, origin: edit,
@@ -54,12 +54,12 @@ func (s *survey) suspectEdit(n *Node) (all []cause) {
 // unappliedService reports a member under systemd that would come back differently, or not at all.
 func (s *survey) unappliedService(n *Node) (all []cause) {
 	about := cause{lesson: onStartErrors, evidence: evidence{member: n.Name()}}
-	if n.HasOS() && n.Systemd.NeedsReload("etcd") {
+	if n.Systemd.NeedsReload("etcd") {
 		about.clause = "systemd on " + n.Name() + " still uses an earlier version of `etcd.service`, because there has " +
 			"been no daemon-reload since the unit changed"
 		return []cause{about}
 	}
-	if !n.HasOS() || !n.Systemd.Active("etcd") {
+	if !n.Systemd.Active("etcd") {
 		return nil
 	}
 	if problem := n.Systemd.StartProblem("etcd.service"); problem != "" {
@@ -71,7 +71,7 @@ func (s *survey) unappliedService(n *Node) (all []cause) {
 		about.clause = "`etcd.service` on " + n.Name() + " is not enabled, so it will not start after a reboot"
 		all = append(all, about)
 	}
-	for _, file := range configFiles(n.Machine, "etcd") {
+	for _, file := range s.EtcdConfigFiles(n.Machine) {
 		about.origin = s.originOfFile(n.Name(), file)
 		if about.by.Line != "" && about.at > s.Explainer.running[change{n.Name(), "etcd"}] {
 			about.lead = "etcd reads its configuration only when it starts."
@@ -113,7 +113,9 @@ func (s *survey) unusedRestores(host string) (all []cause) {
 		restored := s.originOf(host, event.ChangedRestore, dir)
 		_, err := s.Fleet.Login(host).Files.Stat(dir + "/member")
 		used := slices.ContainsFunc(s.nodes, func(n *Node) bool {
-			return (!n.HasOS() || n.Name() == host) && (n.DataDir == dir || n.HasOS() && n.Restored.At >= restored.at)
+			// On a machine, the member may know the directory under another name. All members share the workstation.
+			restoredSince := host != recording.Workstation && n.Restored.At >= restored.at
+			return n.FilesHost == host && (n.DataDir == dir || restoredSince)
 		})
 		if err == nil && !used && restored.by.Line != "" {
 			where := ""

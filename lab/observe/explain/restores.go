@@ -78,7 +78,7 @@ func (s *survey) replacedUnderProcess(n *Node) []cause {
 	}
 	c := cause{
 		kind: "data-dir", lesson: onRestores, evidence: evidence{member: n.Name()}, delayed: true,
-		origin: s.originOf(n.filesHost(), event.ChangedRestore, n.DataDir),
+		origin: s.originOf(n.FilesHost, event.ChangedRestore, n.DataDir),
 		lead: "The data directory was replaced while etcd was running. etcd keeps the files that it has opened, and reads " +
 			"the new ones only when it starts.",
 	}
@@ -99,7 +99,7 @@ func (s *survey) failedRestore() []cause {
 	}
 	restored := s.originOf(f.Host, event.ChangedRestore, f.Key).at
 	for _, n := range s.nodes {
-		if n.DataDir == f.Key && n.filesHost() == f.Host {
+		if n.DataDir == f.Key && n.FilesHost == f.Host {
 			restored = max(restored, n.Restored.At)
 		}
 	}
@@ -136,7 +136,7 @@ func (s *survey) nestedData(n *Node) (all []cause) {
 		return nil
 	}
 	for _, inner := range n.Files().Glob(n.DataDir + "/*/member") {
-		if s.originOf(n.filesHost(), event.ChangedRestore, path.Dir(inner)).at != 0 {
+		if s.originOf(n.FilesHost, event.ChangedRestore, path.Dir(inner)).at != 0 {
 			continue // unusedRestores reports it
 		}
 		all = append(all, cause{
@@ -146,12 +146,4 @@ func (s *survey) nestedData(n *Node) (all []cause) {
 		})
 	}
 	return all
-}
-
-// filesHost returns where the learner works on a member's files.
-func (n *Node) filesHost() string {
-	if n.HasOS() {
-		return n.Name()
-	}
-	return recording.Workstation
 }

@@ -57,7 +57,7 @@ func (s *survey) sayVitalSites(c *chain) {
 
 // isOff reports whether a node's machine has no power.
 func (s *survey) isOff(n *Node) bool {
-	return n.HasOS() && !n.Powered() || s.Fleet.Sites.Off(s.Fleet.Sites.Of(n.Name()))
+	return !n.Powered() || s.Fleet.Sites.Off(s.Fleet.Sites.Of(n.Name()))
 }
 
 // withMachines names a site that has machines.

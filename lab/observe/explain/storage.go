@@ -106,9 +106,7 @@ func (s *survey) crowdedDatabase(n *Node) []cause {
 	case slices.ContainsFunc(s.nodes, hasMore) && used >= quota/4*3, quota <= emptyDatabaseBytes:
 		c.kind, c.evidence.key = "quota", "quota"
 		c.clause = fmt.Sprintf("The quota of %s {is} only %s, too little for its database{,}", n.Name(), size(quota))
-		if n.HasOS() {
-			c.origin = s.originOfFlag(n.Machine, "etcd", "quota-backend-bytes")
-		}
+		c.origin = s.originOfFlag(n.Machine, "etcd", "quota-backend-bytes")
 	case used < file/2:
 		c.kind, c.lesson = "fragmented", onNoSpace
 		c.clause = fmt.Sprintf("The database file%s {is} filling its quota of %s, mostly with free pages that only "+

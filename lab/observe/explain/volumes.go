@@ -3,6 +3,7 @@ package explain
 import (
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	"quorumlab/lab/kube/manifest"
@@ -12,7 +13,7 @@ import (
 
 // orUnmounted refines the cause of a static Pod's exit, if its error names a file that only the machine has.
 func (s *survey) orUnmounted(c cause, m *machine.Machine, name, exit string) cause {
-	for _, line := range configLines(m, name) {
+	for _, line := range s.configLines(m, name) {
 		file := line.value()
 		if line.file != manifestOf(name) || !path.IsAbs(file) || !line.isIn(exit) || !exists(m, file) {
 			continue
@@ -49,7 +50,7 @@ func mountsOf(text []byte) shell.Mounts {
 // outsideVolume reports a data directory in a container's own filesystem.
 func (s *survey) outsideVolume(n *Node) []cause {
 	_, inner, found := strings.Cut(n.DataDir, "/rootfs/")
-	if !found || !n.HasOS() || !exists(n.Machine, manifestOf("etcd")) {
+	if !found || !slices.Contains(s.EtcdConfigFiles(n.Machine), manifestOf("etcd")) {
 		return nil
 	}
 	c := cause{
