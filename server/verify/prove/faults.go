@@ -15,9 +15,9 @@ func (w *world) lab(text string) error {
 func (w *world) mend(name string) error {
 	switch {
 	case name == w.replaced, w.retired[name]:
-	case w.state[name] == "down":
+	case w.leaders.states[name] == "down":
 		return w.lab("start " + name)
-	case w.state[name] == "paused":
+	case w.leaders.states[name] == "paused":
 		return w.lab("resume " + name)
 	}
 	return nil
@@ -43,11 +43,11 @@ func (w *world) fault() error {
 	members := w.members()
 	name, other := members[0], members[len(members)-1]
 	switch n := w.chance.IntN(12); {
-	case n < 3 && w.state[name] == "up":
+	case n < 3 && w.leaders.states[name] == "up":
 		return w.lab("kill " + name)
-	case n == 3 && w.state[name] == "up":
+	case n == 3 && w.leaders.states[name] == "up":
 		return w.lab("pause " + name)
-	case n == 4 && w.state[name] == "up":
+	case n == 4 && w.leaders.states[name] == "up":
 		return w.lab([]string{"kill", "pause"}[w.chance.IntN(2)] + " leader")
 	case n < 7 && len(members) > 1:
 		cut := 1 + w.chance.IntN(len(members)-1)

@@ -7,7 +7,7 @@ type leaders struct {
 	latest    string // the last member to become leader
 	elections []election
 	claims    map[string]uint64 // the term of each member that has not stepped down
-	paused    map[string]bool
+	states    map[string]string // of all members, as last reported
 }
 
 // election is the start of a leader's term.
@@ -19,7 +19,7 @@ type election struct {
 // see takes in one event, in order.
 func (l *leaders) see(e *event.Event) {
 	if l.claims == nil {
-		l.claims, l.paused = map[string]uint64{}, map[string]bool{}
+		l.claims, l.states = map[string]uint64{}, map[string]string{}
 	}
 	switch {
 	case e.Type == event.Role && e.Role == "leader":
@@ -29,7 +29,7 @@ func (l *leaders) see(e *event.Event) {
 	case e.Type == event.Role:
 		delete(l.claims, e.Member)
 	case e.Type == event.Member:
-		l.paused[e.Member] = e.State == "paused"
+		l.states[e.Member] = e.State
 		if e.State == "down" {
 			delete(l.claims, e.Member)
 		}
@@ -41,7 +41,7 @@ func (l *leaders) see(e *event.Event) {
 func (l *leaders) deposedSince() int64 {
 	for _, next := range l.elections {
 		for member, term := range l.claims {
-			if term < next.term && !l.paused[member] {
+			if term < next.term && l.states[member] != "paused" {
 				return next.micros
 			}
 		}

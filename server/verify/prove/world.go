@@ -1,7 +1,6 @@
 package prove
 
 import (
-	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
@@ -39,7 +38,6 @@ type world struct {
 	rec     recording.Recording
 	chance  *rand.Rand
 	ready   bool
-	state   map[string]string // members, as last told
 	faults  int
 	err     error // an event that cannot be read
 
@@ -68,7 +66,7 @@ func calm(seed uint64) bool { return seed%3 != 0 }
 
 func start(ctx context.Context, module *engine.Module, seed uint64, options Options) (*world, error) {
 	w := &world{
-		options: options, chance: rand.New(rand.NewPCG(seed, 0x9e3779b97f4a7c15)), state: map[string]string{}, seen: map[string]string{},
+		options: options, chance: rand.New(rand.NewPCG(seed, 0x9e3779b97f4a7c15)), seen: map[string]string{},
 		changing: !calm(seed) && options.Members > 1, retired: map[string]bool{},
 		shrinking: !calm(seed) && (seed%2 == 0 || options.Members == 2),
 	}
@@ -214,14 +212,10 @@ func (w *world) undead() string {
 
 // kinds are the events that say something here; the others, which are most, are
 // not decoded.
-var kinds = [][]byte{
-	[]byte(`"type":"prompt"`), []byte(`"type":"output"`), []byte(`"type":"exit"`), []byte(`"type":"member"`), []byte(`"type":"ready"`),
-	[]byte(`"type":"role"`),
-}
+var kinds = engine.EventTypes(event.Prompt, event.Output, event.Exit, event.Member, event.Ready, event.Role)
 
 func (w *world) see(line []byte) {
-	head := line[:min(len(line), 48)]
-	if !slices.ContainsFunc(kinds, func(kind []byte) bool { return bytes.Contains(head, kind) }) {
+	if !engine.IsEvent(line, kinds) {
 		return
 	}
 	e, err := event.Decode(line)
@@ -234,8 +228,6 @@ func (w *world) see(line []byte) {
 	switch {
 	case e.Type == event.Ready:
 		w.ready = true
-	case e.Type == event.Member:
-		w.state[e.Member] = e.State
 	case e.Session == w.operator.number:
 		w.operator.see(w, &e)
 	case e.Session > 1 && e.Session < w.operator.number:
