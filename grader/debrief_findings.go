@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -42,7 +43,7 @@ func (l *debriefLog) Findings(o debriefOutcome) []event.Event {
 	for _, out := range l.outages {
 		if length := out.toMicros - out.fromMicros; out.command != "" {
 			add("outage", out.causedMicros, int(length/1000), false, "%s failed within %s. %s",
-				count(out.failed, "request"), duration(length), out.reason)
+				readable.Count(out.failed, "request"), duration(length), out.reason)
 		}
 	}
 	if o.Problem == "" {
@@ -58,13 +59,13 @@ func (l *debriefLog) Findings(o debriefOutcome) []event.Event {
 			duration(took), sentence(o.Problem))
 	}
 	add("diagnosis", o.NamedMicros, 0, o.Correct, "%s", o.Diagnosis)
-	failed := fmt.Sprintf("%d of %s failed", l.failed, count(l.requests, "request"))
+	failed := fmt.Sprintf("%d of %s failed", l.failed, readable.Count(l.requests, "request"))
 	if l.failed > 0 {
 		failed += ", and the workload could not write for a total of " + duration(l.downMicros)
 	}
 	add("failed", l.failedMicros, l.failed, l.failed == 0, "%s.", failed)
 	if lost := int(l.request.Keys); lost > 0 {
-		add("lost", l.lostMicros, lost, false, "The cluster lost %s.", count(lost, "acknowledged write"))
+		add("lost", l.lostMicros, lost, false, "The cluster lost %s.", readable.Count(lost, "acknowledged write"))
 	} else if l.request.OK {
 		add("lost", 0, 0, true, "No acknowledged write was lost.")
 	} else {
@@ -85,13 +86,6 @@ func debriefFinding(kind string, micros int64, text string) event.Event {
 }
 
 func sentence(text string) string { return strings.TrimRight(text, ". \n") + "." }
-
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprintf("%d %s", n, noun)
-}
 
 func duration(micros int64) string {
 	switch seconds := micros / 1_000_000; {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -156,7 +157,7 @@ func (s *safety) findings(outages []outage) []event.Event {
 	for i := range s.unsafe {
 		f := &s.unsafe[i]
 		if f.N = min(f.N, left); f.N > 0 {
-			f.Text += " This cost " + count(f.N, "point") + "."
+			f.Text += " This cost " + readable.Count(f.N, "point") + "."
 		}
 		left -= f.N
 	}

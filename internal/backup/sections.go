@@ -211,9 +211,4 @@ func number(n int64) string {
 	return fmt.Sprintf("%s,%03d", number(n/1000), n%1000)
 }
 
-func count(n int64, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return number(n) + " " + noun
-}
+func count(n int64, noun string) string { return number(n) + " " + readable.Noun(n, noun) }

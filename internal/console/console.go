@@ -31,11 +31,3 @@ func Advise(out io.Writer, advice content.Problems) {
 		fmt.Fprintln(out, "advice:", one)
 	}
 }
-
-// Count formats a number with a noun that has a regular plural.
-func Count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprintf("%d %s", n, noun)
-}

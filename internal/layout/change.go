@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
 )
 
@@ -182,9 +183,9 @@ func (s step) String() string {
 		target = "a new site (" + target + ")"
 	}
 	if s.from == "" {
-		return fmt.Sprintf("add %s in %s", count(s.members, "member"), target)
+		return fmt.Sprintf("add %s in %s", readable.Count(s.members, "member"), target)
 	}
-	return fmt.Sprintf("move %s from %s to %s", count(s.members, "member"), s.from, target)
+	return fmt.Sprintf("move %s from %s to %s", readable.Count(s.members, "member"), s.from, target)
 }
 
 // shape returns the sizes of the sites, such as 2+2+1.

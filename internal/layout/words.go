@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"quorumlab/internal/readable"
 )
 
 // describe returns a row's summary.
@@ -54,7 +56,7 @@ func (f failure) whyStopped(row Row) string {
 		}
 	}
 	return fmt.Sprintf("a quorum is running, but in %d of %s it could not keep a leader and write within %s",
-		failed, count(all, "trial"), Duration(millis(f.wait().Microseconds())))
+		failed, readable.Count(all, "trial"), Duration(millis(f.wait().Microseconds())))
 }
 
 // whenPaused returns the condition under which a writable row has a pause, or nothing if it always has one.
@@ -85,13 +87,6 @@ func Duration(ms float64) string {
 }
 
 func number(n float64) string { return strconv.FormatFloat(n, 'f', -1, 64) }
-
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return strconv.Itoa(n) + " " + noun
-}
 
 // list joins words as in "a, b and c".
 func list(words []string) string {

@@ -25,3 +25,11 @@ func TestBytes(t *testing.T) {
 		}
 	}
 }
+
+func TestEditDistance(t *testing.T) {
+	for pair, want := range map[[2]string]int{{"", "ab"}: 2, {"get", "get"}: 0, {"gte", "get"}: 1, {"kitten", "sitting"}: 3} {
+		if got := EditDistance(pair[0], pair[1]); got != want {
+			t.Errorf("EditDistance(%q) = %d, want %d", pair, got, want)
+		}
+	}
+}

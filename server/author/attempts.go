@@ -15,6 +15,7 @@ import (
 	"quorumlab/grader"
 	"quorumlab/internal/console"
 	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/readable"
 	"quorumlab/server/engine"
 	"quorumlab/server/site/course"
 )
@@ -456,7 +457,7 @@ func (c *Check) report(list []Attempt, trials []Trial) (failed int) {
 		case wrong:
 			what = "stops at " + cmp.Or(a.stopsAt, "any step")
 		}
-		fmt.Fprintf(c.Out, "  %-34s %-28s %d of %s\n", a.name, what, c.Seeds-len(problems[i]), console.Count(c.Seeds, "seed"))
+		fmt.Fprintf(c.Out, "  %-34s %-28s %d of %s\n", a.name, what, c.Seeds-len(problems[i]), readable.Count(c.Seeds, "seed"))
 		for _, t := range problems[i][:min(len(problems[i]), 3)] {
 			fmt.Fprintf(c.Out, "    seed %d: %s\n", t.Seed, t.Problem)
 		}

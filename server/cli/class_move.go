@@ -7,7 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop/store"
 )
 
@@ -46,15 +46,15 @@ If you omit --from or --to, move uses $` + DatabaseVariable + ` in its place.`,
 			}
 			err := move(cmd.Context(), from, to, func(table store.TableCopy) {
 				rows += table.Rows
-				fmt.Fprintf(cmd.ErrOrStderr(), "%-18s %s\n", table.Name, console.Count(table.Rows, "row"))
+				fmt.Fprintf(cmd.ErrOrStderr(), "%-18s %s\n", table.Name, readable.Count(table.Rows, "row"))
 				if table.Repaired > 0 {
-					fmt.Fprintf(cmd.ErrOrStderr(), "  replaced NUL or invalid UTF-8 in %s\n", console.Count(table.Repaired, "value"))
+					fmt.Fprintf(cmd.ErrOrStderr(), "  replaced NUL or invalid UTF-8 in %s\n", readable.Count(table.Repaired, "value"))
 				}
 			})
 			if err == nil {
 				fmt.Fprintf(cmd.OutOrStdout(), "Copied and verified %s. The source is unchanged.\nNext, start %s.\n"+
 					"Once that works, delete the source: erasures and retention no longer reach it.\n",
-					console.Count(rows, "row"), next)
+					readable.Count(rows, "row"), next)
 			}
 			return err
 		},

@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/internal/console"
 	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/readable"
 	"quorumlab/server/author"
 	"quorumlab/server/engine"
 	"quorumlab/server/site/course"
@@ -72,7 +73,7 @@ func (f *fromRun) create(cmd *cobra.Command, dir, title string) error {
 	fmt.Fprintf(out, "\nWith %s, the solution passes and doing nothing fails.\n"+
 		"Describe the situation in task.md, and review the goals. To try it, run\n"+
 		"  quorumlab play --trace --exercises %s --exercise %s\n",
-		console.Count(f.seeds, "seed"), console.ShellWord(dir), filepath.Base(dir))
+		readable.Count(f.seeds, "seed"), console.ShellWord(dir), filepath.Base(dir))
 	return nil
 }
 

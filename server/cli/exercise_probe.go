@@ -216,7 +216,7 @@ func (p *probing) run(ctx context.Context, list []*author.ProbeAttempt, jobs int
 		return errors.New("the probe was interrupted; a lower --attempts makes it shorter")
 	}
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
-		console.Count(len(list), "attempt"), expected(list), console.Count(surprises, "unexpected result"))
+		readable.Count(len(list), "attempt"), expected(list), readable.Count(surprises, "unexpected result"))
 	p.noteHarmless(list)
 	if surprises > 0 {
 		return &console.Failure{Text: "some attempts were graded incorrectly"}
@@ -232,7 +232,7 @@ func (p *probing) noteHarmless(list []*author.ProbeAttempt) {
 		return
 	}
 	fmt.Fprintf(p.progress, "note: %s passed rightly, because the damage did not apply or the solution repaired it, such as:\n",
-		console.Count(len(harmless), "attempt"))
+		readable.Count(len(harmless), "attempt"))
 	for _, a := range harmless[:min(len(harmless), named)] {
 		fmt.Fprintf(p.progress, "  %s: %s\n", a.Exercise.ID, readable.Text(a.Changes[0]))
 	}
@@ -308,7 +308,7 @@ func (p *probing) follow(found <-chan *author.Surprise, total int) int {
 		if n < total && time.Since(told) > console.ProgressEvery {
 			told = time.Now()
 			fmt.Fprintf(p.progress, "%d of %d attempts, %s, %.0f s\n",
-				n, total, console.Count(len(known), "unexpected result"), time.Since(start).Seconds())
+				n, total, readable.Count(len(known), "unexpected result"), time.Since(start).Seconds())
 		}
 	}
 	return len(known)

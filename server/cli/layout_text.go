@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/internal/console"
 	"quorumlab/internal/layout"
+	"quorumlab/internal/readable"
 )
 
 // Text formats a report for a terminal. It adds the cases of the selected row, which may be nil.
@@ -24,7 +25,8 @@ func Text(r *layout.Report, selected *layout.Row) string {
 		}
 		sites = append(sites, site.Name+" ("+strings.Join(names, ", ")+")")
 	}
-	paragraph(&b, "", fmt.Sprintf("%s in %s. A quorum is %d.", console.Count(len(r.Members), "member"), strings.Join(sites, ", "), r.Quorum))
+	paragraph(&b, "", fmt.Sprintf("%s in %s. A quorum is %d.",
+		readable.Count(len(r.Members), "member"), strings.Join(sites, ", "), r.Quorum))
 
 	t := outcomeTable(&b, "FAILURE", r)
 	for _, row := range append([]layout.Row{*r.Healthy}, r.Rows...) {

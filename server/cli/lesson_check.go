@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/internal/console"
 	"quorumlab/internal/course/content"
+	"quorumlab/internal/readable"
 	"quorumlab/server/author"
 	"quorumlab/server/engine"
 	"quorumlab/server/site/course"
@@ -104,7 +105,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 		failed += min(len(problems), 1)
 		blocks, shown := c.count(l)
 		fmt.Fprintf(c.out, "%-28s %2d min  %9s, %10s  %s  %s\n", l.ID, l.Minutes,
-			console.Count(blocks, "block"), console.Count(shown, "output"), console.Count(c.seeds, "seed"), outcome(problems))
+			readable.Count(blocks, "block"), readable.Count(shown, "output"), readable.Count(c.seeds, "seed"), outcome(problems))
 		for _, problem := range problems {
 			fmt.Fprintln(c.out, problem)
 		}
@@ -133,7 +134,7 @@ func outcome(problems content.Problems) string {
 	if len(problems) == 0 {
 		return "ok"
 	}
-	return console.Count(len(problems), "problem")
+	return readable.Count(len(problems), "problem")
 }
 
 // runAll types every lesson with every seed, several worlds at a time, and

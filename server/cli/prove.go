@@ -15,6 +15,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
 	"quorumlab/server/engine"
 	"quorumlab/server/site/course"
 	"quorumlab/server/verify/prove"
@@ -107,8 +108,8 @@ func (p *proving) run(ctx context.Context) error {
 		return err
 	}
 	fmt.Fprintf(p.out, "%s, %s and %d of unknown outcome, %s, %s and %s, in %s\n",
-		console.Count(p.done, "seed"), console.Count(p.operations, "operation"), p.unknown, console.Count(p.leases, "lease"),
-		console.Count(p.faults, "fault"), console.Count(p.changes, "cluster change"), time.Since(began).Round(time.Second))
+		readable.Count(p.done, "seed"), readable.Count(p.operations, "operation"), p.unknown, readable.Count(p.leases, "lease"),
+		readable.Count(p.faults, "fault"), readable.Count(p.changes, "cluster change"), time.Since(began).Round(time.Second))
 	if p.bad > 0 {
 		return &console.Failure{Text: fmt.Sprintf("%d of %d seeds failed", p.bad, p.done)}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"quorumlab/internal/console"
 	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/readable"
 	"quorumlab/server/operate/runbook"
 	"quorumlab/server/site/course"
 )
@@ -59,7 +60,7 @@ that reproduces the failure.`,
 				return errors.New("interrupted; a lower --seeds makes the test shorter")
 			}
 			printRunbook(cmd.OutOrStdout(), exercise, results, args, folders)
-			fmt.Fprintf(cmd.ErrOrStderr(), "%s in %.0f s\n", console.Count(len(results), "seed"), time.Since(begin).Seconds())
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s in %.0f s\n", readable.Count(len(results), "seed"), time.Since(begin).Seconds())
 			if runbook.Sum(results, exercise.Spec.Par).Holds < len(results) {
 				return &console.Failure{Text: "the script does not pass with every seed"}
 			}
@@ -101,7 +102,7 @@ func printRunbook(w io.Writer, e *exercises.Exercise, results []runbook.Result, 
 	fmt.Fprintf(w, "cost       time without a leader: median %.1f s, max %.1f s; unanswered requests: median %d, max %d\n",
 		float64(sum.MedianMs)/1000, float64(sum.WorstMs)/1000, sum.MedianFailed, sum.WorstFailed)
 	if sum.Holds > 0 {
-		fmt.Fprintf(w, "par        met by %d of %s\n", sum.WithinPar, console.Count(sum.Holds, "passing run"))
+		fmt.Fprintf(w, "par        met by %d of %s\n", sum.WithinPar, readable.Count(sum.Holds, "passing run"))
 	}
 	repeat := "quorumlab play"
 	for _, folder := range folders {

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
 	"quorumlab/server/site/build"
 	"quorumlab/server/site/course"
 )
@@ -88,7 +89,7 @@ func SiteCommand() *cobra.Command {
 			}
 			console.Advise(cmd.ErrOrStderr(), built.Advice())
 			lessons, exercises := built.Count()
-			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s\n", out, console.Count(lessons, "lesson"), console.Count(exercises, "exercise"))
+			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s\n", out, readable.Count(lessons, "lesson"), readable.Count(exercises, "exercise"))
 			return nil
 		},
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
 	"quorumlab/server/site/sitecheck"
 )
 
@@ -27,7 +28,7 @@ there are problems or the site could not be checked.`,
   quorumlab site check https://school.example/~smith/lab/`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("expected one URL, but got %s", console.Count(len(args), "argument"))
+				return fmt.Errorf("expected one URL, but got %s", readable.Count(len(args), "argument"))
 			}
 			return nil
 		},
@@ -41,14 +42,14 @@ there are problems or the site could not be checked.`,
 			} else if err != nil {
 				return err
 			}
-			problems := console.Count(report.Count(sitecheck.Problem), "problem")
-			warnings := console.Count(report.Count(sitecheck.Warning), "warning")
+			problems := readable.Count(report.Count(sitecheck.Problem), "problem")
+			warnings := readable.Count(report.Count(sitecheck.Warning), "warning")
 			report.PrintFindings(cmd.OutOrStdout())
 			if report.LabEncoding != "" {
 				fmt.Fprintf(cmd.OutOrStdout(), "Browsers download the lab with %s.\n", report.LabEncoding)
 			}
 			fmt.Fprintf(cmd.OutOrStdout(), "%s: %s checked, %s, %s\n",
-				report.URL, console.Count(report.Files, "file"), problems, warnings)
+				report.URL, readable.Count(report.Files, "file"), problems, warnings)
 			if report.Count(sitecheck.Problem) > 0 {
 				return &console.Failure{Text: "the site has " + problems}
 			}

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
 	"quorumlab/server/site/build"
 	"quorumlab/server/site/course"
 )
@@ -49,7 +50,7 @@ func writePackage(cmd *cobra.Command, file string, packaging build.Packaging, di
 		return fmt.Errorf("--scorm: cannot write %s: %w", file, reason)
 	}
 	fmt.Fprintf(cmd.OutOrStdout(), "%s: %s, %s, %.1f MB\n",
-		file, course.Title, console.Count(len(course.Steps), "step"), float64(len(archive))/1e6)
+		file, course.Title, readable.Count(len(course.Steps), "step"), float64(len(archive))/1e6)
 	if len(archive) > build.MaxBytes {
 		fmt.Fprintf(cmd.ErrOrStderr(), "warning: the package is larger than %d MB; check the upload limit of your LMS, "+
 			"or use smaller images\n", build.MaxBytes/1_000_000)

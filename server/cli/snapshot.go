@@ -69,7 +69,7 @@ say the same. --allow accepts a warning by its name:
 		Args: func(cmd *cobra.Command, args []string) error {
 			if len(args) != 1 {
 				return unchecked(cmd, "", fmt.Errorf("expected one FILE, or - for standard input, but got %s",
-					console.Count(len(args), "argument")))
+					readable.Count(len(args), "argument")))
 			}
 			return nil
 		},

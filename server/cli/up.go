@@ -22,6 +22,7 @@ import (
 
 	"quorumlab/internal/console"
 	"quorumlab/internal/layout/sitespec"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
@@ -210,7 +211,7 @@ func (o *upOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 	if r.env, err = clientEnvironment(r.session, dir); err != nil {
 		return err
 	}
-	fmt.Fprintf(r.errs, "The cluster is ready, with %s.\n", console.Count(options.World.Size(), "member"))
+	fmt.Fprintf(r.errs, "The cluster is ready, with %s.\n", readable.Count(options.World.Size(), "member"))
 	for _, variable := range r.env {
 		fmt.Fprintln(r.errs, " ", assignment(variable, runtime.GOOS, os.Getenv("SHELL")))
 	}
@@ -270,7 +271,7 @@ func saveSession(out io.Writer, file string, recorded up.Recorded) error {
 	if recorded.Full {
 		part = fmt.Sprintf("the first %s of the session", verify.Seconds(int64(recorded.Ticks)*recording.TickMicros))
 	}
-	fmt.Fprintf(out, "Saved %s to %s: %s, SHA-256 %s.\n", part, file, console.Count(recorded.Events, "event"), recorded.Hash)
+	fmt.Fprintf(out, "Saved %s to %s: %s, SHA-256 %s.\n", part, file, readable.Count(recorded.Events, "event"), recorded.Hash)
 	if recorded.Exercise != nil {
 		fmt.Fprintln(out, "To watch it, or to submit it to a workshop, open it on the exercise's page.")
 	}

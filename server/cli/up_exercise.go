@@ -13,6 +13,7 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/internal/console"
+	"quorumlab/internal/readable"
 	"quorumlab/server/engine"
 	"quorumlab/server/operate/up"
 	"quorumlab/server/site/course"
@@ -153,7 +154,7 @@ func printAttempt(out io.Writer, v *grader.Verdict) {
 	if v.Passed {
 		outcome = "passed"
 	}
-	fmt.Fprintf(out, "\n%s: %s, %d of %s\n", v.Exercise, outcome, v.Points, console.Count(v.Of, "point"))
+	fmt.Fprintf(out, "\n%s: %s, %d of %s\n", v.Exercise, outcome, v.Points, readable.Count(v.Of, "point"))
 	for _, s := range v.Steps {
 		state, detail := s.State, s.Seen
 		if !s.Begun() {

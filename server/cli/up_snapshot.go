@@ -82,7 +82,7 @@ func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Option
 		return nil, fmt.Errorf("--record takes a snapshot of at most %s, and %s has %s",
 			readable.Bytes(operate.RecordableBytes), name, readable.Bytes(int64(len(file))))
 	}
-	fmt.Fprintf(r.errs, "%s has %s at revision %d.\n", name, console.Count(int(report.Keys), "key"), restoredRevision(report))
+	fmt.Fprintf(r.errs, "%s has %s at revision %d.\n", name, readable.Count(int(report.Keys), "key"), restoredRevision(report))
 	if options.World.Etcd != "" {
 		fmt.Fprintf(r.errs, "The members run etcd %s.\n", options.World.EtcdRelease())
 	}
@@ -128,7 +128,7 @@ func (o *upOptions) restoreNotes(report *backup.Report) (notes []string) {
 	}
 	if report.Leases > 0 {
 		notes = append(notes, fmt.Sprintf("the snapshot has %s, whose keys are deleted one TTL from now. Until a "+
-			"compaction, `etcdctl get --rev %d` still reads them", console.Count(int(report.Leases), "lease"), restoredRevision(report)))
+			"compaction, `etcdctl get --rev %d` still reads them", readable.Count(int(report.Leases), "lease"), restoredRevision(report)))
 	}
 	if o.record != "" {
 		notes = append(notes, o.record+" will contain the whole snapshot, with its values, history and password hashes")

@@ -11,6 +11,7 @@ import (
 	"quorumlab/internal/backup"
 	"quorumlab/internal/console"
 	"quorumlab/internal/etcdversion"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -79,7 +80,8 @@ func CheckFit(name string, imported *event.Event, members int) error {
 	return fmt.Errorf("%s has %s and %s. A restore of %s does not fit in the lab's memory. You can:\n%s"+
 		"  - compact and defragment the original cluster, and save a new snapshot\n"+
 		"  - inspect the file without a restore, with `quorumlab snapshot check %s`",
-		name, console.Count(int(imported.Keys), "key"), console.Count(imported.Entries, "stored revision"), console.Count(members, "member"), fewer,
+		name, readable.Count(int(imported.Keys), "key"), readable.Count(imported.Entries, "stored revision"),
+		readable.Count(members, "member"), fewer,
 		console.ShellWord(name))
 }
 

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"quorumlab/grader"
-	"quorumlab/internal/console"
 	"quorumlab/internal/readable"
 	"quorumlab/server/engine"
 	"quorumlab/server/verify/verdict"
@@ -73,8 +72,8 @@ func (g *Printer) Print(r *Graded) error {
 		outcome = "passed"
 	}
 	fmt.Fprintf(g.Out, "%s: %s: %s, %d of %s, %d s, %s, %d ms without a leader\n",
-		r.File, v.Exercise, outcome, v.Points, console.Count(v.Of, "point"), v.SecondsTaken,
-		console.Count(v.Commands, "command"), v.UnavailableMs)
+		r.File, v.Exercise, outcome, v.Points, readable.Count(v.Of, "point"), v.SecondsTaken,
+		readable.Count(v.Commands, "command"), v.UnavailableMs)
 	if v.Revealed {
 		fmt.Fprintln(g.Out, "  No credit, because the solution was revealed.")
 	}
@@ -122,7 +121,7 @@ func (g *Printer) printRules(v *grader.Verdict) {
 		if !inDebrief && !strings.Contains(current, broken.Text) {
 			fmt.Fprintf(g.Out, "  never   %8s  %s\n", Seconds(broken.AtMicros), broken.Text)
 			if broken.Points > 0 {
-				fmt.Fprintf(g.Out, "                    deduction: %s\n", console.Count(broken.Points, "point"))
+				fmt.Fprintf(g.Out, "                    deduction: %s\n", readable.Count(broken.Points, "point"))
 			}
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"quorumlab/internal/readable"
 )
 
 // maxBreaks is how often one attempt can be resumed or reopened.
@@ -109,16 +111,16 @@ func (act ExamAction) Describe(changed []*Learner) string {
 	if act.Group != "" {
 		whom = "group " + act.Group
 	}
-	if whom += " (" + Count(len(changed), "attempt") + ")"; act.Learner != "" {
+	if whom += " (" + readable.Count(len(changed), "attempt") + ")"; act.Learner != "" {
 		whom = changed[0].Name
 	}
 	switch {
 	case act.Kind == ExtendExam && act.Minutes < 0:
-		return fmt.Sprintf("Took %s off the exam for %s", Count(-act.Minutes, "minute"), whom)
+		return fmt.Sprintf("Took %s off the exam for %s", readable.Count(-act.Minutes, "minute"), whom)
 	case act.Kind == ExtendExam:
-		return fmt.Sprintf("Added %s to the exam for %s", Count(act.Minutes, "minute"), whom)
+		return fmt.Sprintf("Added %s to the exam for %s", readable.Count(act.Minutes, "minute"), whom)
 	case act.Kind == ReopenExam:
-		return fmt.Sprintf("Reopened the exam for %s, with the unused time and %s", whom, Count(act.Minutes, "added minute"))
+		return fmt.Sprintf("Reopened the exam for %s, with the unused time and %s", whom, readable.Count(act.Minutes, "added minute"))
 	}
 	return map[string]string{PauseExam: "Paused", ResumeExam: "Resumed", EndExam: "Ended"}[act.Kind] + " the exam for " + whom
 }

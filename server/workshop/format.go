@@ -1,7 +1,6 @@
 package workshop
 
 import (
-	"cmp"
 	"fmt"
 	"html"
 	"regexp"
@@ -11,16 +10,6 @@ import (
 
 	"quorumlab/server/workshop/scoring"
 )
-
-// Count writes a number with a noun in the singular or the plural.
-func Count(n int, noun string) string {
-	if n != 1 {
-		noun = cmp.Or(irregularPlurals[noun], noun+"s")
-	}
-	return strconv.Itoa(n) + " " + noun
-}
-
-var irregularPlurals = map[string]string{"person": "people", "try": "tries"}
 
 // FormatSize writes a number of bytes in kB or MB.
 func FormatSize(bytes int64) string {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/grader"
+	"quorumlab/internal/readable"
 )
 
 // CorrectableTask is what a correction is about: an exercise, or one task of a pool in all the pool's draws.
@@ -194,7 +195,7 @@ func (t *CorrectableTask) ProposeVersion(source *Edition, lab string) (*Draft, e
 		return nil, cannotRegrade("it changes whether the runbook may lose writes")
 	case len(source.Variants) != len(t.Variants()):
 		return nil, cannotRegrade(fmt.Sprintf("it has %s instead of %d, so learners would have had other tasks",
-			Count(len(source.Variants), "variant"), len(t.Variants())))
+			readable.Count(len(source.Variants), "variant"), len(t.Variants())))
 	}
 	draft := t.newVersion(lab)
 	for _, e := range t.Draws {

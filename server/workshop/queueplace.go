@@ -3,6 +3,8 @@ package workshop
 import (
 	"fmt"
 	"time"
+
+	"quorumlab/internal/readable"
 )
 
 // QueuePlace tells a learner how far a submitted run is from its result.
@@ -28,7 +30,7 @@ func roughly(wait time.Duration) string {
 	case wait < 10*time.Second:
 		return "a few seconds"
 	case wait < 55*time.Second:
-		return "about " + Count(int(wait.Round(10*time.Second).Seconds()), "second")
+		return "about " + readable.Count(int(wait.Round(10*time.Second).Seconds()), "second")
 	}
-	return "about " + Count(int(wait.Round(time.Minute).Minutes()), "minute")
+	return "about " + readable.Count(int(wait.Round(time.Minute).Minutes()), "minute")
 }

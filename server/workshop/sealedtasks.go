@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/grader"
 	"quorumlab/internal/course/exercises"
+	"quorumlab/internal/readable"
 )
 
 // Limits of a sealed exam.
@@ -64,7 +65,7 @@ func (c Composition) Items(w *Workshop, taken []string, lab string) (items []*It
 	case n == 0:
 		return nil, Invalid("choose or upload at least one task")
 	case c.Draws > n:
-		return nil, InField("draws", Invalid("you chose %s, so a learner cannot get %d", Count(n, "task"), c.Draws))
+		return nil, InField("draws", Invalid("you chose %s, so a learner cannot get %d", readable.Count(n, "task"), c.Draws))
 	case c.Draws > 0 && n > MaxPoolTasks:
 		return nil, Invalid("a pool can have at most %d tasks", MaxPoolTasks)
 	case c.Draws > 0 && c.Draws < n:

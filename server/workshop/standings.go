@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop/scoring"
 )
 
@@ -197,7 +198,7 @@ func (st *Standing) State() string {
 // Summary describes the result in the same words for learners and staff. It is empty without any work.
 func (st *Standing) Summary(most int, started bool) string {
 	var parts []string
-	points := fmt.Sprintf("%s of %s", FormatPoints(st.Points), Count(most, "point"))
+	points := fmt.Sprintf("%s of %s", FormatPoints(st.Points), readable.Count(most, "point"))
 	say := func(applies bool, text string) {
 		if applies {
 			parts = append(parts, text)
@@ -261,7 +262,7 @@ const inProgress = "In progress, saved"
 func (st *Standing) SummaryWithoutGrade(most int, started bool) string {
 	switch st.Summary(most, started) {
 	case "", inProgress:
-		return "No graded work: 0 of " + Count(most, "point")
+		return "No graded work: 0 of " + readable.Count(most, "point")
 	}
 	return ""
 }

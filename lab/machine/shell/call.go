@@ -14,6 +14,7 @@ import (
 	"mvdan.cc/sh/v3/expand"
 	"mvdan.cc/sh/v3/syntax"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/disk/files"
 )
 
@@ -527,35 +528,16 @@ func (s *Shell) commandNames() []string {
 func Nearest(name string, candidates []string) string {
 	best, distance := "", 3
 	for _, candidate := range candidates {
-		d := editDistance(name, candidate)
+		if len(name) > 40 || len(candidate) > 40 { // comparing them would be slow
+			continue
+		}
+		d := readable.EditDistance(name, candidate)
 		likely := d == 1 && len(name) > 2 || len(name) > 4 && len(candidate) > 4 && name[0] == candidate[0]
 		if d < distance && likely {
 			best, distance = candidate, d
 		}
 	}
 	return best
-}
-
-// editDistance counts insertions, deletions, changes and swaps of neighbours.
-func editDistance(a, b string) int {
-	if len(a) > 40 || len(b) > 40 {
-		return 80
-	}
-	before, last, next := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
-	for j := range last {
-		last[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		next[0] = i
-		for j := 1; j <= len(b); j++ {
-			next[j] = min(last[j]+1, next[j-1]+1, last[j-1]+oneIf(a[i-1] != b[j-1]))
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				next[j] = min(next[j], before[j-2]+1)
-			}
-		}
-		before, last, next = last, next, before
-	}
-	return last[len(b)]
 }
 
 // declare runs export, local, readonly, declare and typeset.

@@ -8,6 +8,7 @@ import (
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -322,37 +323,9 @@ func didYouMean(wrong string, candidates []string) string {
 func nearest(wrong string, candidates []string) string {
 	best, bestDistance := "", max(2, len(wrong)/3+1)
 	for _, candidate := range candidates {
-		if d := distance(strings.ToLower(wrong), candidate); d < bestDistance {
+		if d := readable.EditDistance(strings.ToLower(wrong), candidate); d < bestDistance {
 			best, bestDistance = candidate, d
 		}
 	}
 	return best
-}
-
-// distance is Levenshtein's, with two neighbours swapped as one slip.
-func distance(a, b string) int {
-	var before []int
-	row := make([]int, len(b)+1)
-	for j := range row {
-		row[j] = j
-	}
-	for i := 1; i <= len(a); i++ {
-		next := make([]int, len(b)+1)
-		next[0] = i
-		for j := 1; j <= len(b); j++ {
-			next[j] = min(row[j]+1, next[j-1]+1, row[j-1]+slip(a[i-1] != b[j-1]))
-			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
-				next[j] = min(next[j], before[j-2]+1)
-			}
-		}
-		before, row = row, next
-	}
-	return row[len(b)]
-}
-
-func slip(is bool) int {
-	if is {
-		return 1
-	}
-	return 0
 }

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/internal/readable"
+
 	"go.starlark.net/starlark"
 )
 
@@ -146,18 +148,10 @@ func listWords(list *starlark.List) string {
 	return strings.Join(words, separator)
 }
 
-// several puts a number before what it counts.
-func several(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
-}
-
 // times says how often something happened.
 func times(n int) string {
 	if n == 1 {
 		return "once"
 	}
-	return several(n, "time")
+	return readable.Count(n, "time")
 }

@@ -8,6 +8,7 @@ import (
 
 	"go.starlark.net/starlark"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -156,7 +157,7 @@ func describeSurvival(f *facts, m *Model, a arguments, _ starlark.Value) {
 		return
 	}
 	f.addf("losing site %s leaves %d of %s, and the quorum is %d", a.text(0), len(m.votersOutside(a.text(0))),
-		several(len(m.voters()), "voting member"), m.quorum())
+		readable.Count(len(m.voters()), "voting member"), m.quorum())
 }
 
 func describeSlowestWrite(f *facts, m *Model, a arguments, v starlark.Value) {

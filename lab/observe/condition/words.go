@@ -11,6 +11,7 @@ import (
 
 	"go.starlark.net/starlark"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -346,7 +347,7 @@ func groupSizes(groups [][]*member) string {
 	case last < 0:
 		return "no groups"
 	case sizes[0] == sizes[last]: // they are sorted by size
-		return several(len(sizes), "group") + " of " + sizes[0]
+		return readable.Count(len(sizes), "group") + " of " + sizes[0]
 	}
 	return "groups of " + strings.Join(sizes[:last], ", ") + " and " + sizes[last]
 }
@@ -382,9 +383,9 @@ func counted(noun, preposition string) phrase {
 	return func(f *facts, _ *Model, a arguments, v starlark.Value) {
 		found := "is no " + noun
 		if n := starlark.Len(v); n == 1 {
-			found = "is " + several(n, noun)
+			found = "is " + readable.Count(n, noun)
 		} else if n > 1 {
-			found = "are " + several(n, noun)
+			found = "are " + readable.Count(n, noun)
 		}
 		f.addf("there %s %s %q", found, preposition, a.text(0))
 	}

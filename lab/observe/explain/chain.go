@@ -7,6 +7,7 @@ import (
 	"time"
 	"unicode"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 	"quorumlab/lab/machine/shell"
 )
@@ -256,17 +257,10 @@ func list(names []string) string {
 	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }
 
-func count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprint(n, " ", noun)
-}
-
 func duration(d time.Duration) string {
 	switch d = d.Abs(); {
 	case d >= 48*time.Hour:
-		return count(int(d.Round(24*time.Hour)/(24*time.Hour)), "day")
+		return readable.Count(int(d.Round(24*time.Hour)/(24*time.Hour)), "day")
 	case d >= time.Minute:
 		return d.Round(time.Second).String()
 	case d >= time.Second:
@@ -277,7 +271,7 @@ func duration(d time.Duration) string {
 
 func size(bytes int64) string {
 	if bytes < 1<<10 {
-		return count(int(bytes), "byte")
+		return readable.Count(int(bytes), "byte")
 	}
 	if bytes < 1<<20 {
 		return fmt.Sprintf("%d KiB", bytes>>10)

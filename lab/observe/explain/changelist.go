@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/machine/changes"
@@ -187,7 +188,7 @@ func (d *deed) sentence() event.Event {
 		}
 	}
 	if more := len(details) - maxDetails; more > 0 {
-		details = append(details[:maxDetails], "made "+count(more, "more change"))
+		details = append(details[:maxDetails], "made "+readable.Count(more, "more change"))
 	}
 	sentence := event.Event{
 		State: roleFact, Why: kindChange, Value: d.by.Line, What: "terminal", At: d.at,

@@ -3,6 +3,7 @@ package explain
 import (
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/machine/changes"
 	"quorumlab/lab/recording"
 )
@@ -163,7 +164,7 @@ func lineDifference(before, after string) string {
 		}
 	}
 	if len(added) > maxLines {
-		pairs = append(pairs, count(len(added)-maxLines, "more line")+" changed")
+		pairs = append(pairs, readable.Count(len(added)-maxLines, "more line")+" changed")
 	}
 	return list(pairs)
 }
@@ -174,7 +175,7 @@ func someLines(lines []string) string {
 		quoted = append(quoted, code(line))
 	}
 	if len(lines) > maxLines {
-		quoted = append(quoted, count(len(lines)-maxLines, "more line"))
+		quoted = append(quoted, readable.Count(len(lines)-maxLines, "more line"))
 	}
 	return list(quoted)
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -73,7 +74,8 @@ func (s *survey) lostSite(site, kind, state string, o origin) cause {
 	}
 	left := s.runningOutside(site)
 	if inside := s.votersIn(site); inside > 0 {
-		c.tail = fmt.Sprintf("It has %d of %s, which leaves %d running elsewhere.", inside, count(s.voters, "voting member"), left)
+		c.tail = fmt.Sprintf("It has %d of %s, which leaves %d running elsewhere.",
+			inside, readable.Count(s.voters, "voting member"), left)
 	}
 	if left < s.quorum() {
 		c.lesson = onSiteLoss
@@ -126,7 +128,7 @@ func (s *survey) siteCut(a, b string) []cause {
 			kind: "site-link", lesson: onPartitions, origin: since, evidence: evidence{member: s.machinesIn(b)[0]},
 			clause: fmt.Sprintf("The link between the sites %s and %s {is} cut", s.withMachines(b), s.withMachines(a)),
 			tail: fmt.Sprintf("Site %s has %d of %s, and site %s has %d.", b, s.votersIn(b),
-				count(s.voters, "voting member"), a, s.votersIn(a)),
+				readable.Count(s.voters, "voting member"), a, s.votersIn(a)),
 		}}
 	}
 	// A partition that also runs through a site is better described by its groups.

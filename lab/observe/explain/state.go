@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -142,7 +143,7 @@ func (s *survey) attendance(leader *seat) string {
 	case reached == 2 && s.voters == 2:
 		return "it can reach the other member"
 	case reached == s.voters:
-		return "it can reach all " + count(s.voters, "member")
+		return "it can reach all " + readable.Count(s.voters, "member")
 	default:
 		return fmt.Sprintf("it can reach %d of %d members, counting itself", reached, s.voters)
 	}
@@ -151,7 +152,7 @@ func (s *survey) attendance(leader *seat) string {
 func (s *survey) sayTolerance(c *chain, leader *seat) {
 	if spare := s.tolerance(leader); spare > 0 {
 		c.say(roleHealthy, onQuorum, evidence{}, "A quorum is %d, so the cluster can lose %s and keep working.",
-			s.quorum(), count(spare, "more member"))
+			s.quorum(), readable.Count(spare, "more member"))
 		s.sayVitalSites(c)
 	} else if s.voters == 1 {
 		c.say(roleFact, onQuorum, evidence{}, "The cluster cannot tolerate any failure: it stops if that member does.")

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/store/records"
 	"quorumlab/server/workshop/store/sqldb"
@@ -113,7 +114,7 @@ func (s *Store) SetExamAllowance(ctx context.Context, w *workshop.Workshop, id s
 		if err != nil {
 			return "", err
 		}
-		return fmt.Sprintf("%s has %s and %s for the exam", l.Name, workshop.Count(minutes, "extra minute"),
-			workshop.Count(attempts, "extra attempt")), s.work.RegradePerson(tx, l.ID)
+		return fmt.Sprintf("%s has %s and %s for the exam", l.Name, readable.Count(minutes, "extra minute"),
+			readable.Count(attempts, "extra attempt")), s.work.RegradePerson(tx, l.ID)
 	})
 }

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"slices"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/store/records"
 	"quorumlab/server/workshop/store/sqldb"
@@ -73,7 +74,7 @@ func (s *Store) Admit(ctx context.Context, w *workshop.Workshop, ids []string) e
 		case 1:
 			return s.records.RecordChange(tx, w, "Admitted "+people[0].Name+" to the exam", people[0].ID)
 		}
-		return s.records.RecordChange(tx, w, "Admitted "+workshop.Count(len(people), "person")+" to the exam")
+		return s.records.RecordChange(tx, w, "Admitted "+readable.Count(len(people), "person")+" to the exam")
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/store/records"
 	"quorumlab/server/workshop/store/sqldb"
@@ -75,7 +76,7 @@ func (s *Store) Invite(ctx context.Context, w *workshop.Workshop) (people []*wor
 			}
 			people, words = append(people, l), append(words, word)
 		}
-		return s.records.RecordChange(tx, w, "Exported "+workshop.Count(len(people), "new personal link"))
+		return s.records.RecordChange(tx, w, "Exported "+readable.Count(len(people), "new personal link"))
 	})
 	return people, words, err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"database/sql"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/store/records"
 	"quorumlab/server/workshop/store/sqldb"
@@ -117,7 +118,7 @@ func (s *Store) SetRulesAndExam(
 			if err != nil {
 				return "", err
 			} else if len(changed) > 0 {
-				what += "; applied the duration to " + workshop.Count(len(changed), "attempt") + " in progress"
+				what += "; applied the duration to " + readable.Count(len(changed), "attempt") + " in progress"
 			}
 		}
 		return what, writeRules(tx, w.ID, rules)

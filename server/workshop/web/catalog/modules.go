@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/web/handler"
 )
@@ -24,7 +25,7 @@ func Modules(s *handler.Server, w *workshop.Workshop, form url.Values) []Topic {
 		track := &topics[len(topics)-1]
 		track.Choices = append(track.Choices, Choice{
 			Field: "module", Value: m.ID, Title: m.Title, Preview: "/#module-" + m.ID,
-			Detail:  fmt.Sprintf("%s, %d min. %s", workshop.Count(len(units), "item"), minutes, m.Outcome),
+			Detail:  fmt.Sprintf("%s, %d min. %s", readable.Count(len(units), "item"), minutes, m.Outcome),
 			Checked: slices.Contains(form["module"], m.ID),
 		})
 	}

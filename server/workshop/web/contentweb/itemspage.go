@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/store/records"
 	"quorumlab/server/workshop/web/catalog"
@@ -133,7 +134,7 @@ func RemoveItem(c *handler.Call) error {
 		if err != nil {
 			return err
 		} else if taking > 0 && units[i].Unit() == workshop.ExamUnit {
-			q.Notice = "The exam is in progress for " + workshop.Count(taking, "person") +
+			q.Notice = "The exam is in progress for " + readable.Count(taking, "person") +
 				". Removing it does not end their attempts."
 		}
 		return c.Confirm(q)

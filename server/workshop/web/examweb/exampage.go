@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/web/catalog"
 	"quorumlab/server/workshop/web/handler"
@@ -138,7 +139,7 @@ func lostTime(c *handler.Call, act workshop.ExamAction) (string, error) {
 		applies := act.Includes(one.Learner) && (one.Clock.State == "paused") == (act.Kind == workshop.ResumeExam)
 		losing += handler.Bit(applies && (!one.Clock.LateAfter.IsZero() || isCutShort(c.Workshop, c.Store.Now(), one)))
 	}
-	return handler.Unless(losing == 0, "A pause costs time in "+workshop.Count(losing, "attempt")+", because the due or "+
+	return handler.Unless(losing == 0, "A pause costs time in "+readable.Count(losing, "attempt")+", because the due or "+
 		"closing date comes first. To give it back, change the exam's dates or give an extension before you resume."), err
 }
 
@@ -172,10 +173,10 @@ func ChangeAttempts(c *handler.Call) (err error) {
 	}
 	if ended.only {
 		act.Kind, notice = workshop.ReopenExam, "Nothing was changed yet. An attempt that has ended stays ended when you add "+
-			"time. You can reopen it instead, with "+workshop.Count(act.Minutes, "added minute")+"."
+			"time. You can reopen it instead, with "+readable.Count(act.Minutes, "added minute")+"."
 		c.Request().PostForm.Set("change", act.Kind)
 	} else if ended.count > 0 {
-		notice = workshop.Count(ended.count, "attempt") + " will stay ended. To give those learners time, select Reopen."
+		notice = readable.Count(ended.count, "attempt") + " will stay ended. To give those learners time, select Reopen."
 	}
 	q := examQuestions[act.Kind]
 	if q.Notice = notice; act.Kind == workshop.ReopenExam {

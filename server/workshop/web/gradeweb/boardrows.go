@@ -5,6 +5,7 @@ import (
 	"html/template"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 )
 
@@ -78,10 +79,10 @@ func renderGlance(out *strings.Builder, g *workshop.Glance, lesson bool) {
 // glanceDetails lists the tries and the help, each after a comma.
 func glanceDetails(g *workshop.Glance, lesson bool) (details string) {
 	if g.Begun > 1 && !lesson {
-		details += ", " + workshop.Count(g.Begun, "try")
+		details += ", " + readable.Count(g.Begun, "try")
 	}
 	if g.Hints > 0 {
-		details += ", " + workshop.Count(g.Hints, "hint")
+		details += ", " + readable.Count(g.Hints, "hint")
 	}
 	if g.Solution {
 		details += ", solution"

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/grading"
 	"quorumlab/server/workshop/web/catalog"
@@ -240,7 +241,7 @@ func OverrideGrade(c *handler.Call) error {
 	page := "/grades/" + url.PathEscape(m.Learner) + "/" + e.ID
 	if c.WantsConfirmation() && m.Value() > float64(e.Points) {
 		return c.Confirm(handler.Question{
-			Title: fmt.Sprintf("Give %s of %s?", workshop.FormatPoints(m.Value()), workshop.Count(e.Points, "point")), Cancel: page,
+			Title: fmt.Sprintf("Give %s of %s?", workshop.FormatPoints(m.Value()), readable.Count(e.Points, "point")), Cancel: page,
 			Text: "That is more than the exercise is worth. Confirm only if you mean it as extra credit.",
 			Yes:  "Give extra credit",
 		})

@@ -1,6 +1,6 @@
 package handler
 
-import "quorumlab/server/workshop"
+import "quorumlab/internal/readable"
 
 // BackupsKeepData names what no erasure covers.
 const BackupsKeepData = "Backups that the administrator has made keep the data until they are deleted."
@@ -11,5 +11,6 @@ func (c *Call) ErasureReach() string {
 	if len(copies) == 0 {
 		return BackupsKeepData
 	}
-	return "It also covers the server's " + workshop.Count(len(copies), "rollback file") + ", listed on the Storage page. " + BackupsKeepData
+	return "It also covers the server's " + readable.Count(len(copies), "rollback file") + ", listed on the Storage page. " +
+		BackupsKeepData
 }

@@ -13,6 +13,7 @@ import (
 
 	"rsc.io/qr"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/scoring"
 )
@@ -21,7 +22,7 @@ func (s *Server) templateFuncs() template.FuncMap {
 	return template.FuncMap{
 		"root": func() string { return s.Subpath() },
 		"qr":   QRCode, "bar": bar, "minutes": workshop.FormatMinutes,
-		"figure": workshop.FormatPoints, "count": workshop.Count,
+		"figure": workshop.FormatPoints, "count": readable.Count,
 		"size": workshop.FormatSize, "time": timeElement, "when": dateField, "withCode": withCode,
 		"capital": capital, "provider": s.ProviderName, "site": s.SiteName, "clock": formatClock, "moment": momentLink,
 		"examState": func(w *workshop.Workshop) workshop.ExamState { return w.ExamState(s.Store.Now()) },

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"slices"
 
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/store/records"
 	"quorumlab/server/workshop/web/catalog"
@@ -157,7 +158,7 @@ func EraseWorkshop(c *handler.Call) error {
 	if c.WantsConfirmation() {
 		return c.Confirm(handler.Question{
 			Title: "Erase " + w.Title + " permanently?", Yes: "Erase permanently", Cancel: "/settings",
-			Text: "This erases " + workshop.Count(w.Learners, "person") + " with all runs and grades. It cannot be undone. " +
+			Text: "This erases " + readable.Count(w.Learners, "person") + " with all runs and grades. It cannot be undone. " +
 				c.ErasureReach(),
 		})
 	}

@@ -1,0 +1,42 @@
+package readable
+
+import "strconv"
+
+// Count formats a number with a noun, such as "1 key" or "3 keys".
+func Count(n int, noun string) string { return strconv.Itoa(n) + " " + Noun(int64(n), noun) }
+
+// Noun returns the form of a singular noun that follows a number.
+func Noun(n int64, noun string) string {
+	switch {
+	case n == 1:
+		return noun
+	case noun == "person":
+		return "people"
+	case noun == "try":
+		return "tries"
+	}
+	return noun + "s"
+}
+
+// EditDistance counts the insertions, deletions, substitutions and swaps of adjacent bytes that turn a into b. Its time
+// is proportional to the product of their lengths.
+func EditDistance(a, b string) int {
+	before, last, next := make([]int, len(b)+1), make([]int, len(b)+1), make([]int, len(b)+1)
+	for j := range last {
+		last[j] = j
+	}
+	for i := 1; i <= len(a); i++ {
+		next[0] = i
+		for j := 1; j <= len(b); j++ {
+			next[j] = min(last[j], next[j-1], last[j-1]) + 1
+			if a[i-1] == b[j-1] {
+				next[j] = min(next[j], last[j-1])
+			}
+			if i > 1 && j > 1 && a[i-1] == b[j-2] && a[i-2] == b[j-1] {
+				next[j] = min(next[j], before[j-2]+1)
+			}
+		}
+		before, last, next = last, next, before
+	}
+	return last[len(b)]
+}
