@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
-	"quorumlab/lab/observe/condition"
 )
 
 // The progress of a step is the number of leading clauses that are true, counted from the last stage that it reached.
@@ -63,7 +63,7 @@ func (n *nearestMiss) describe() string {
 	if best.text == "" || best.text == now.text || best.progress <= now.progress && !undone {
 		return now.text
 	}
-	from, to := condition.Clock(best.fromMicros), condition.Clock(best.toMicros)
+	from, to := readable.Clock(best.fromMicros), readable.Clock(best.toMicros)
 	when := "from " + from + " to " + to
 	if from == to {
 		when = "at " + from

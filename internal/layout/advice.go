@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"quorumlab/internal/readable"
 )
 
 // Advice is one conclusion from a report's rows.
@@ -63,7 +65,7 @@ func (s stop) String() string {
 	for _, other := range s.failures[1:] {
 		others = append(others, other.phrase())
 	}
-	return text + " The same goes for " + list(others) + "."
+	return text + " The same goes for " + readable.List(others) + "."
 }
 
 // untestedAdvice names the sites that could not take over leadership in the healthy cluster.
@@ -71,7 +73,7 @@ func untestedAdvice(r *Report) Advice {
 	if !r.Healthy.Writable || r.Healthy.unplaced == nil {
 		return Advice{}
 	}
-	return Advice{Kind: "untested", Text: "With these timeouts, the lab could not move the leader to " + list(r.Healthy.unplaced) +
+	return Advice{Kind: "untested", Text: "With these timeouts, the lab could not move the leader to " + readable.List(r.Healthy.unplaced) +
 		", so the results can lack the cases with the leader there."}
 }
 
@@ -108,7 +110,7 @@ func linkAdvice(r *Report) Advice {
 			len(row.WritableFrom) < len(r.Healthy.WritableFrom) {
 			return Advice{Kind: "links", Text: fmt.Sprintf("If a link fails, such as the one between %s, members that cannot reach "+
 				"the leader stop serving writes, although the cluster has a quorum. Give clients endpoints in other sites too.",
-				list(row.Sites))}
+				readable.List(row.Sites))}
 		}
 	}
 	return Advice{}

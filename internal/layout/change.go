@@ -164,7 +164,7 @@ func (c *change) steps() string {
 	for _, s := range steps {
 		texts = append(texts, s.String())
 	}
-	return list(texts)
+	return readable.List(texts)
 }
 
 // step moves members, or adds them if from is empty. Only new sites share a step.
@@ -176,7 +176,7 @@ type step struct {
 }
 
 func (s step) String() string {
-	target := list(s.to)
+	target := readable.List(s.to)
 	if len(s.to) > 1 {
 		target = fmt.Sprintf("%d new sites (%s)", len(s.to), target)
 	} else if s.newSites {

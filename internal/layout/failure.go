@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"quorumlab/internal/readable"
 )
 
 // Kind is a kind of failure.
@@ -73,7 +75,7 @@ func (f failure) name() string {
 // phrase returns the failure as the object of "losing".
 func (f failure) phrase() string {
 	if f.kind == LinkLoss {
-		return "the link between " + list(f.siteNames())
+		return "the link between " + readable.List(f.siteNames())
 	}
 	if f.kind == Maintenance {
 		return f.name() + " in " + f.Sites[f.siteOf(f.member)].Name

@@ -18,6 +18,7 @@ import (
 	"strings"
 
 	"quorumlab/internal/layout/sitespec"
+	"quorumlab/internal/readable"
 	"quorumlab/lab/recording"
 )
 
@@ -132,7 +133,7 @@ func (l Layout) checkRoundTrips(ps *Problems) {
 		case len(r.Between) != 0 && len(r.Between) != 2:
 			ps.add(field, r.flag(), "a round trip is between exactly two sites")
 		case unknown >= 0:
-			ps.add(field, r.flag(), "there is no site %.40q; the sites are %s", r.Between[unknown], list(l.names()))
+			ps.add(field, r.flag(), "there is no site %.40q; the sites are %s", r.Between[unknown], readable.List(l.names()))
 		case slices.ContainsFunc(l.RoundTrips[:i], r.samePair):
 			ps.add(field, r.flag(), "this round trip is given twice")
 		case !(r.Ms >= 0.1 && r.Ms <= maxDelayMs):

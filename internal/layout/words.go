@@ -20,7 +20,7 @@ func (f failure) describe(row Row) string {
 		text = "Writes succeed"
 	}
 	if len(row.WritableFrom) > 0 {
-		text += " from " + list(row.WritableFrom)
+		text += " from " + readable.List(row.WritableFrom)
 	}
 	switch {
 	case f.kind == None:
@@ -31,10 +31,10 @@ func (f failure) describe(row Row) string {
 		text += ". They pause for " + Duration(row.Pause.MedianMs) + f.whenPaused(row) + "."
 	}
 	if len(row.DependsOnLeader) > 0 {
-		text += " Whether " + list(row.DependsOnLeader) + " can write depends on where the leader is."
+		text += " Whether " + readable.List(row.DependsOnLeader) + " can write depends on where the leader is."
 	}
 	if row.unplaced != nil {
-		text += " The leader could not be moved to " + list(row.unplaced) + " for this test."
+		text += " The leader could not be moved to " + readable.List(row.unplaced) + " for this test."
 	}
 	return text
 }
@@ -87,11 +87,3 @@ func Duration(ms float64) string {
 }
 
 func number(n float64) string { return strconv.FormatFloat(n, 'f', -1, 64) }
-
-// list joins words as in "a, b and c".
-func list(words []string) string {
-	if len(words) < 2 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
-}

@@ -1,6 +1,10 @@
 package readable
 
-import "strconv"
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
 
 // Count formats a number with a noun, such as "1 key" or "3 keys".
 func Count(n int, noun string) string { return strconv.Itoa(n) + " " + Noun(int64(n), noun) }
@@ -39,4 +43,21 @@ func EditDistance(a, b string) int {
 		before, last, next = last, next, before
 	}
 	return last[len(b)]
+}
+
+// List joins words as in "a, b and c".
+func List(words []string) string {
+	if len(words) < 2 {
+		return strings.Join(words, "")
+	}
+	return strings.Join(words[:len(words)-1], ", ") + " and " + words[len(words)-1]
+}
+
+// Clock formats a virtual time as the page does, such as 1:05 or 1:02:05.
+func Clock(micros int64) string {
+	s := micros / 1e6
+	if s >= 3600 {
+		return fmt.Sprintf("%d:%02d:%02d", s/3600, s/60%60, s%60)
+	}
+	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/disk/files"
 	"quorumlab/lab/event"
 	"quorumlab/lab/machine/shell"
@@ -48,7 +49,7 @@ func (m *Machine) setClockOffset(offset time.Duration) {
 // runTimesync is systemd-timesyncd. It steps the clock to the true time.
 func (m *Machine) runTimesync(s shell.ProgramStart) shell.Program {
 	return Go(s, nil, func(ctx context.Context) int {
-		for running := true; running; running = Sleep(ctx, timesyncInterval) {
+		for running := true; running; running = lab.Sleep(ctx, timesyncInterval) {
 			if m.Host.ClockOffset() != 0 {
 				m.setClockOffset(0)
 				m.Fleet.Record.Add(s.By.Through(s.Unit), m.Name(), event.ChangedClock, "")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"path"
-	"time"
 
 	"quorumlab/lab/machine/shell"
 )
@@ -104,16 +103,6 @@ func Go(s shell.ProgramStart, healthy func(path string) bool, run func(context.C
 
 // Killed reports whether the context of a process was cancelled by SIGKILL.
 func Killed(ctx context.Context) bool { return shell.SignalOf(ctx) == "KILL" }
-
-// Sleep waits for d, and reports false if ctx was cancelled first.
-func Sleep(ctx context.Context, d time.Duration) bool {
-	select {
-	case <-ctx.Done():
-		return false
-	case <-time.After(d):
-		return true
-	}
-}
 
 // goroutine implements program.Program for a function that takes a context.
 type goroutine struct {

@@ -74,7 +74,7 @@ func (a *Admissions) doubtAbout(l, similar *Learner, hasRoster bool) string {
 	var doubts []string
 	for _, names := range a.Shared {
 		if i := slices.Index(names, l); i >= 0 {
-			doubts = append(doubts, "same browser as "+names[bit(i == 0)].Name)
+			doubts = append(doubts, "same browser as "+names[Bit(i == 0)].Name)
 			break
 		}
 	}

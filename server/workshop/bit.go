@@ -1,7 +1,7 @@
 package workshop
 
-// bit converts a condition for counting or storing it.
-func bit(yes bool) int {
+// Bit converts a condition for counting or storing it.
+func Bit(yes bool) int {
 	if yes {
 		return 1
 	}

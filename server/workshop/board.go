@@ -50,8 +50,8 @@ func (b *Board) AddSeats(now time.Time, people []*Learner, active map[string]*Wo
 			}
 		}
 		seat.Version = Hash(state)[:12]
-		b.Here += bit(seat.Here)
-		b.Joined += bit(!l.Seen.IsZero())
+		b.Here += Bit(seat.Here)
+		b.Joined += Bit(!l.Seen.IsZero())
 		b.Seats = append(b.Seats, seat)
 	}
 	slices.SortStableFunc(b.Stuck, func(x, y *Stuck) int { return cmp.Compare(y.Since, x.Since) })

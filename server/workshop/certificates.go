@@ -46,7 +46,7 @@ func (w *Workshop) Completion(parts Parts, results map[string]*Standing) Complet
 		case st.Reason != "":
 			c.Overrides++
 		case st.Points > 0:
-			c.Credits += bit(st.Credited || st.Recounted)
+			c.Credits += Bit(st.Credited || st.Recounted)
 			c.LastWork = latest(c.LastWork, st.Sent)
 		}
 	}

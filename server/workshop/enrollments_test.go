@@ -75,7 +75,7 @@ func TestRolesOverTime(t *testing.T) {
 				e = e.AfterLaunch(m, now, hasRoster)
 			}
 		}
-		got := e.Role.String() + strings.Repeat(", expiring", bit(!e.Until.IsZero())) + strings.Repeat(", test", bit(e.Test))
+		got := e.Role.String() + strings.Repeat(", expiring", Bit(!e.Until.IsZero())) + strings.Repeat(", test", Bit(e.Test))
 		if got != want {
 			t.Errorf("%s: %s, want %s", steps, got, want)
 		}

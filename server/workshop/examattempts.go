@@ -95,7 +95,7 @@ func (a ExamAttempt) Elapsed(now time.Time) time.Duration {
 // Reopenings counts how often staff have reopened the attempt after it ended.
 func (a ExamAttempt) Reopenings() (n int) {
 	for _, b := range a.Breaks {
-		n += bit(b.Reason != Paused)
+		n += Bit(b.Reason != Paused)
 	}
 	return n
 }

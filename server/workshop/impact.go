@@ -70,7 +70,7 @@ func (impact *Impact) add(tasks []string, was, now PersonState) {
 		if a.Points != b.Points || a.Graded() != b.Graded() {
 			impact.Grades = append(impact.Grades, GradeChange{was.ID, was.Name, task, a, b})
 		}
-		impact.Pending += bit(a.Pending || b.Pending || a.Waiting > 0) // a change can call for another verification
+		impact.Pending += Bit(a.Pending || b.Pending || a.Waiting > 0) // a change can call for another verification
 	}
 }
 

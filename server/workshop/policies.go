@@ -88,7 +88,7 @@ func (p *Policies) InitialStandings() Standings {
 	for key, opened := range p.help {
 		st := all.Of(key.learner, key.item)
 		_, st.Solution = opened[SolutionHelp]
-		st.Hints = len(opened) - bit(st.Solution)
+		st.Hints = len(opened) - Bit(st.Solution)
 		st.Forfeited = st.Solution && p.workshop.SolutionCost == 100 && !p.items[key.item].Sealed()
 	}
 	return all

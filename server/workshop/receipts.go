@@ -42,7 +42,7 @@ func ParseReceipt(text string) (r Receipt, ok bool) {
 // DraftReceipt returns the receipt for a runbook's draft or a lesson's progress.
 func DraftReceipt(key, text string, edited time.Time) Receipt {
 	if IsLesson(key) {
-		return Receipt{Kind: ReceiptLesson, ID: key, Count: bit(text == LessonRead)}
+		return Receipt{Kind: ReceiptLesson, ID: key, Count: Bit(text == LessonRead)}
 	}
 	return Receipt{Kind: ReceiptDraft, ID: key, Mark: edited.UnixMicro()}
 }

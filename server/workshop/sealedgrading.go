@@ -45,7 +45,7 @@ func (t TaskRuns) ToGrade(policy *scoring.Policy, attempt string) (all []RunToGr
 	arrivals, later := t.arrivals(m.Inputs), 0.0 // the best terms of any later input
 	for n := len(m.Inputs); n > 1; n-- {
 		score := policy.Score(scoring.Run{Points: 1, Most: 1, Received: arrivals[n-1], Entry: m.Source.Learner, Attempt: attempt})
-		terms := score.Points * float64(bit(score.Counts))
+		terms := score.Points * float64(Bit(score.Counts))
 		switch doubted := len(m.Doubts) > 0 && m.Doubts[0] < n; {
 		case n < len(m.Inputs) && terms <= later:
 		case doubted:
@@ -144,7 +144,7 @@ func NewDecidedRun(text []byte, decision scoring.Decision) (DecidedRun, error) {
 // Of those it keeps the one with the ID best, or else one that staff have decided on, or else the highest.
 func ListOnce(runs []*Submission, best string) []*Submission {
 	rank := func(run *Submission) []int {
-		return []int{bit(run.ID == best), bit(run.Decision != scoring.Undecided), run.Points, bit(!run.Unfinished)}
+		return []int{Bit(run.ID == best), Bit(run.Decision != scoring.Undecided), run.Points, Bit(!run.Unfinished)}
 	}
 	type key struct{ trace, entry, attempt string }
 	kept := map[key]*Submission{}

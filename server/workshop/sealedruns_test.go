@@ -117,7 +117,7 @@ func TestAdmit(t *testing.T) {
 			arrival.KnownBreaks = &test.known
 		}
 		a := savedRuns(test.runs).Admit(arrival)
-		got := string(a.Relation) + strings.Repeat(" grows", bit(a.Grows)) + strings.Repeat(" doubted", bit(a.Doubted))
+		got := string(a.Relation) + strings.Repeat(" grows", Bit(a.Grows)) + strings.Repeat(" doubted", Bit(a.Doubted))
 		if got != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}

@@ -114,7 +114,7 @@ func titleOfPool(sources []TaskSource, taken []string) string {
 	} else if !slices.Contains(taken, name) {
 		return name
 	}
-	for n := 1 + bit(name == sources[0].Title); ; n++ {
+	for n := 1 + Bit(name == sources[0].Title); ; n++ {
 		title := fmt.Sprint(name, " ", n)
 		if !slices.Contains(taken, title) && !slices.Contains(taken, title+", task 1") {
 			return title

@@ -114,9 +114,9 @@ func TestWhatALearnerMayFetch(t *testing.T) {
 		{"with an attempt left", attempt(EndedByLearner), 10, Rules{ExamAttempts: 2, Solutions: true}, "report"},
 	} {
 		w, l, now := &Workshop{Rules: test.rules}, &Learner{}, minute(test.now)
-		got := strings.Repeat("task ", bit(w.TaskBlocked(now, l, test.attempts) == nil)) +
-			strings.Repeat("report ", bit(w.ReportBlocked(now, l, test.attempts) == nil)) +
-			strings.Repeat("solution ", bit(w.ExamSolutionsShown(now, l, test.attempts)))
+		got := strings.Repeat("task ", Bit(w.TaskBlocked(now, l, test.attempts) == nil)) +
+			strings.Repeat("report ", Bit(w.ReportBlocked(now, l, test.attempts) == nil)) +
+			strings.Repeat("solution ", Bit(w.ExamSolutionsShown(now, l, test.attempts)))
 		if strings.TrimSpace(got) != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}

@@ -93,13 +93,13 @@ func (all Standings) Of(learner, key string) *Standing {
 
 // Add includes a scored run in the result.
 func (st *Standing) Add(run Submission) {
-	st.Tries += bit(!run.Unfinished)
+	st.Tries += Bit(!run.Unfinished)
 	st.Pending = st.Pending || run.Correction != nil && run.Correction.Waiting
 	st.Unverified = run.State == StateWaiting && run.Unfinished // runs are added in the order of their arrival
 	switch score := run.Score; {
 	case run.State == StateFailed:
 		st.Failed = true
-		st.Waiting += bit(!run.Unfinished)
+		st.Waiting += Bit(!run.Unfinished)
 	case run.State == StateWaiting && run.Unfinished:
 		st.Pending = true
 	case run.State == StateWaiting:
@@ -111,7 +111,7 @@ func (st *Standing) Add(run Submission) {
 	case run.AfterDebrief:
 		st.afterDebrief = max(st.afterDebrief, score.OnTime)
 	case !score.Counts:
-		if best := &st.held[bit(score.Decision == scoring.Declined)]; *best == nil || score.OnTime > (*best).Score.OnTime {
+		if best := &st.held[Bit(score.Decision == scoring.Declined)]; *best == nil || score.OnTime > (*best).Score.OnTime {
 			*best = new(run)
 		}
 	default:

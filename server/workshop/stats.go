@@ -38,7 +38,7 @@ func (b *Gradebook) Outcomes(works map[string]map[string]*Work, first map[string
 		}
 		for _, row := range b.Rows {
 			cell, work := row.Cells[i], works[row.ID][e.ID]
-			o.Begun += bit(cell.Tries > 0 || work != nil)
+			o.Begun += Bit(cell.Tries > 0 || work != nil)
 			switch {
 			case cell.Passed:
 				o.Solved++

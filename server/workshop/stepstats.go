@@ -57,7 +57,7 @@ func NewTaskStats(t *CorrectableTask, corrections Corrections) (*TaskStats, erro
 // Add counts one person's run.
 func (t *TaskStats) Add(passed bool, steps []grader.StepReport) {
 	t.Graded++
-	t.Passed += bit(passed)
+	t.Passed += Bit(passed)
 	for _, step := range t.Steps {
 		i := slices.IndexFunc(steps, func(r grader.StepReport) bool { return r.ID == step.ID })
 		if i < 0 || !steps[i].Begun() {

@@ -5,10 +5,10 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
-	"quorumlab/lab/machine"
 )
 
 // heard is a client of etcd that remembers when it last had an answer.
@@ -58,7 +58,7 @@ func (a *apiServer) tellHealth(ctx context.Context, etcd *heard) {
 	defer tell(false)
 	for ctx.Err() == nil {
 		tell(time.Since(time.Unix(0, etcd.last.Load())) < healthEvery || a.server.Ready(ctx) == nil)
-		machine.Sleep(ctx, healthEvery)
+		lab.Sleep(ctx, healthEvery)
 	}
 }
 

@@ -14,6 +14,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/event"
@@ -216,7 +217,7 @@ func (rt *Runtime) AwaitAPI() {
 			continue
 		}
 		for c.api.Load() == nil && ctx.Err() == nil {
-			machine.Sleep(ctx, recording.TickMicros*time.Microsecond)
+			lab.Sleep(ctx, recording.TickMicros*time.Microsecond)
 		}
 		if a := c.api.Load(); a != nil {
 			_ = a.server.Synced(ctx) // whoever asks reads what is wrong

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/kube/informer"
 	"quorumlab/lab/kube/kubeconfig"
 	"quorumlab/lab/kube/rest"
@@ -166,7 +167,7 @@ func (v *kubeVIP) holdAddress(ctx context.Context, _ bool) {
 	if !permitted {
 		v.log("WARN could not add ip: operation not permitted")
 	}
-	for leading := permitted && !v.start.PodNetwork; leading; leading = machine.Sleep(ctx, vipRefresh) {
+	for leading := permitted && !v.start.PodNetwork; leading; leading = lab.Sleep(ctx, vipRefresh) {
 		v.mu.Lock()
 		if ctx.Err() == nil && v.node.AddAddress(v.address) {
 			v.log("INFO layer 2 broadcaster starting IP=%s device=eth0", v.address.Addr())

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/lab/machine"
+	"quorumlab/lab"
 )
 
 // virtualRouters are the running VRRP instances of a simulation. They read each other's state instead of exchanging
@@ -51,7 +51,7 @@ func (r *virtualRouter) run(ctx context.Context) {
 			r.enter("MASTER")
 		}
 		routers.mu.Unlock()
-		machine.Sleep(ctx, time.Duration(max(1, r.config.number("advert_int", 1)))*time.Second)
+		lab.Sleep(ctx, time.Duration(max(1, r.config.number("advert_int", 1)))*time.Second)
 		routers.mu.Lock()
 	}
 	r.enter("STOP")

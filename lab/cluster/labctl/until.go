@@ -1,6 +1,7 @@
 package labctl
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -44,20 +45,13 @@ func (c *call) until() error {
 	case c.Ctx.Err() != nil:
 		return errInterrupted
 	case errors.Is(err, context.DeadlineExceeded):
-		return fmt.Errorf("not within %v: %s; seen: %s", limit, condition, orNothing(seen))
+		return fmt.Errorf("not within %v: %s; seen: %s", limit, condition, cmp.Or(seen, "nothing of note"))
 	case err != nil:
 		return usagef("%v", err)
 	}
 	if c.concealed() {
 		seen = condition
 	}
-	c.printf("after %v: %s\n", c.Now().Sub(begin).Round(time.Millisecond), orNothing(seen))
+	c.printf("after %v: %s\n", c.Now().Sub(begin).Round(time.Millisecond), cmp.Or(seen, "nothing of note"))
 	return nil
-}
-
-func orNothing(seen string) string {
-	if seen == "" {
-		return "nothing of note"
-	}
-	return seen
 }

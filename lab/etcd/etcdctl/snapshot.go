@@ -111,7 +111,7 @@ func (s *save) run(ctx context.Context, cli client.Client) error {
 	}()
 	file, err := s.Files.Create(s.Path(part), 0o600)
 	if err != nil {
-		return fmt.Errorf("could not open %s (%w)", part, named(err, part))
+		return fmt.Errorf("could not open %s (%w)", part, tool.Named(err, part))
 	}
 	s.file = file
 	defer func() { _ = file.Close() }()
@@ -125,7 +125,7 @@ func (s *save) run(ctx context.Context, cli client.Client) error {
 		return fmt.Errorf("sha256 checksum not found [bytes: %d]", s.bytes)
 	}
 	if err := file.Sync(); err != nil {
-		return named(err, part)
+		return tool.Named(err, part)
 	}
 	s.info("", "snapshot/v3_snapshot.go:111", "fetched snapshot",
 		tool.Field{Key: "endpoint", Value: s.endpoint},
@@ -172,7 +172,7 @@ func (s *save) chunk(m *api.SnapshotResponse) error {
 	n, err := s.file.Write(m.Blob)
 	s.bytes += int64(n)
 	if err != nil {
-		return named(err, s.path+".part")
+		return tool.Named(err, s.path+".part")
 	}
 	return nil
 }
@@ -221,14 +221,4 @@ func (s *save) tell() {
 		}
 	}
 	s.saved(e, s.member, b)
-}
-
-// named is a file's error with the name that was given instead of the absolute
-// one.
-func named(err error, name string) error {
-	var path *fs.PathError
-	if errors.As(err, &path) {
-		return &fs.PathError{Op: path.Op, Path: name, Err: path.Err}
-	}
-	return err
 }

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"path"
 
+	"quorumlab/lab/etcd/tool"
+
 	"github.com/spf13/cobra"
 )
 
@@ -17,7 +19,7 @@ func (u *utl) check() *cobra.Command {
 		RunE: func(*cobra.Command, []string) error {
 			wal := cmp.Or(walDir, path.Join(dir, "member", "wal"))
 			if _, err := u.Files.Stat(u.Path(wal)); err != nil {
-				return exit(named(err, wal))
+				return exit(tool.Named(err, wal))
 			}
 			fmt.Fprintln(u.Stdout, "No custom content found in both v2store and WAL records.")
 			return nil

@@ -5,7 +5,6 @@ package etcdutl
 import (
 	"errors"
 	"fmt"
-	"io/fs"
 	"strings"
 	"time"
 
@@ -152,23 +151,13 @@ func (u *utl) opened(caller, file string) {
 func (u *utl) read(name string) ([]byte, error) {
 	entry, err := u.Files.Stat(u.Path(name))
 	if err != nil {
-		return nil, named(err, name)
+		return nil, tool.Named(err, name)
 	}
 	if entry.Mode.IsDir() {
 		return nil, snapfile.ErrInvalid
 	}
 	b, err := u.Files.ReadShared(u.Path(name))
-	return b, named(err, name)
-}
-
-// named is a file's error with the name that was given instead of the absolute
-// one.
-func named(err error, name string) error {
-	var path *fs.PathError
-	if errors.As(err, &path) {
-		return &fs.PathError{Op: path.Op, Path: name, Err: path.Err}
-	}
-	return err
+	return b, tool.Named(err, name)
 }
 
 // panics ends the tool as a program in Go that meets what it cannot stand.

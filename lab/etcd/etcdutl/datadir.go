@@ -39,7 +39,7 @@ func (u *utl) runDefrag(dir string) error {
 	db := path.Join(dir, "member", "snap", "db")
 	entry, err := u.Files.Stat(u.Path(db))
 	if err != nil {
-		return tool.Fail(tool.ExitError, "Failed to defragment etcd data[%s] (%w)", dir, named(err, db))
+		return tool.Fail(tool.ExitError, "Failed to defragment etcd data[%s] (%w)", dir, tool.Named(err, db))
 	}
 	hint := fmt.Sprintf("waiting for etcd to close and release its lock on %q. "+
 		"To defrag a running etcd instance, use `etcdctl defrag` instead.\n", db)
@@ -131,7 +131,7 @@ func (u *utl) runMigrate(dir, target string) error {
 	}
 	db := path.Join(dir, "member", "snap", "db")
 	if _, err := u.Files.Stat(u.Path(db)); err != nil {
-		return exit(named(err, db))
+		return exit(tool.Named(err, db))
 	}
 	if err := u.awaitLock(db, ""); err != nil {
 		return err
@@ -139,7 +139,7 @@ func (u *utl) runMigrate(dir, target string) error {
 	u.opened("backend/backend.go:203", db)
 	b, err := u.Files.ReadFile(u.Path(db))
 	if err != nil {
-		return exit(named(err, db))
+		return exit(tool.Named(err, db))
 	}
 	f, err := snapfile.Read(b)
 	if err != nil {

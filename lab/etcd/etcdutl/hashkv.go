@@ -28,7 +28,7 @@ func (u *utl) runHashKV(command *cobra.Command, name string, rev int64) error {
 		return err
 	}
 	if _, err := u.Files.Stat(u.Path(name)); err != nil {
-		return exit(named(err, name))
+		return exit(tool.Named(err, name))
 	}
 	if err := u.awaitLock(name, ""); err != nil {
 		return err
@@ -45,7 +45,7 @@ func (u *utl) runHashKV(command *cobra.Command, name string, rev int64) error {
 	}
 	if b = bytes.Clone(b); snapfile.Touch(b) {
 		if err := u.Files.WriteFile(u.Path(name), b, 0o600); err != nil {
-			return exit(named(err, name))
+			return exit(tool.Named(err, name))
 		}
 	}
 	if f.LeasedKeys > 0 && u.Release().Minor == 6 { // https://github.com/etcd-io/etcd/issues/21105

@@ -171,7 +171,7 @@ func (r *restore) checkTarget() error {
 func (r *restore) verified() (*snapfile.File, error) {
 	b, err := r.Files.ReadShared(r.Path(r.file))
 	if err != nil {
-		return nil, named(err, r.file)
+		return nil, tool.Named(err, r.file)
 	}
 	err = r.cache.Verify(b)
 	if errors.Is(err, snapfile.ErrShort) {

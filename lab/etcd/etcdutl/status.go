@@ -32,7 +32,7 @@ func (u *utl) runStatus(command *cobra.Command, args []string) error {
 		return tool.Fail(tool.ExitBadArgs, "snapshot status requires exactly one argument")
 	}
 	if _, err := u.Files.Stat(u.Path(args[0])); err != nil {
-		return exit(named(err, args[0]))
+		return exit(tool.Named(err, args[0]))
 	}
 	as, err := format(command)
 	if err != nil {

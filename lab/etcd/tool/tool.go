@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"hash/fnv"
 	"io"
+	"io/fs"
 	"strings"
 	"time"
 
@@ -220,4 +221,13 @@ func Pointer(of string, at time.Time) string {
 	h := fnv.New64a()
 	fmt.Fprint(h, of, at.UnixNano())
 	return fmt.Sprintf("0x%x", 0x1_0000_0000_00|h.Sum64()&0x3fff_ffff_fff0)
+}
+
+// Named makes an error about a file name it as the user did.
+func Named(err error, name string) error {
+	var path *fs.PathError
+	if errors.As(err, &path) {
+		return &fs.PathError{Op: path.Op, Path: name, Err: path.Err}
+	}
+	return err
 }

@@ -203,12 +203,4 @@ func texts(v any) (all []string) {
 	return all
 }
 
-func list(texts []string) object.List {
-	all := make(object.List, len(texts))
-	for i, one := range texts {
-		all[i] = one
-	}
-	return all
-}
-
 func sorted(m object.Map) []string { return slices.Sorted(maps.Keys(m)) }

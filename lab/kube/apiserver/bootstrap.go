@@ -3,6 +3,7 @@ package apiserver
 import (
 	"context"
 
+	"quorumlab/lab"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 )
@@ -34,7 +35,7 @@ func (s *Server) bootstrap(ctx context.Context) {
 				break
 			}
 			s.Log("E", "controller.go:163", `"Unhandled Error" err="unable to create `+o.Kind()+` `+o.Name()+`: `+err.Error()+`"`)
-			pause(ctx, relistPause)
+			lab.Sleep(ctx, relistPause)
 		}
 	}
 }

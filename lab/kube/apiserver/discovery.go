@@ -39,7 +39,7 @@ func (s *asked) plain(ctx context.Context, r *rest.Request) *rest.Answer {
 			return answer(200, s.schemas(of))
 		}
 	case "":
-		return answer(200, object.Object{"paths": list(s.paths())})
+		return answer(200, object.Object{"paths": object.ListOf(s.paths())})
 	}
 	return refuse(errNoSuch)
 }
@@ -119,9 +119,9 @@ func (s *Server) resourcesOf(group, version string) object.Object {
 		case t.Custom():
 			verbs = resource.CustomVerbs
 		}
-		one := object.Map{"name": t.Plural, "singularName": t.Singular(), "namespaced": !t.Cluster, "kind": t.Kind, "verbs": list(verbs)}
+		one := object.Map{"name": t.Plural, "singularName": t.Singular(), "namespaced": !t.Cluster, "kind": t.Kind, "verbs": object.ListOf(verbs)}
 		if t.Short != nil {
-			one["shortNames"] = list(t.Short)
+			one["shortNames"] = object.ListOf(t.Short)
 		}
 		if t.All {
 			one["categories"] = object.List{"all"}

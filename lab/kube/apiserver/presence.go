@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
@@ -55,7 +56,7 @@ func (s *Server) present(ctx context.Context) {
 		if err != nil && ctx.Err() == nil {
 			s.Log("E", "controller.go:195", `"Unhandled Error" err="unable to sync kubernetes service: `+err.Error()+`"`)
 		}
-		pause(ctx, presentEvery)
+		lab.Sleep(ctx, presentEvery)
 	}
 }
 

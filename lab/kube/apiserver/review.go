@@ -47,7 +47,7 @@ func (s *asked) review(t target, r *rest.Request) (*rest.Answer, error) {
 
 // info is a user as reviews tell of one.
 func (u User) info() object.Map {
-	info := object.Map{"username": u.Name, "groups": list(u.Groups)}
+	info := object.Map{"username": u.Name, "groups": object.ListOf(u.Groups)}
 	if u.UID != "" {
 		info["uid"] = u.UID
 	}
@@ -69,11 +69,11 @@ func (s *Server) rulesOf(user User, namespace string) object.Map {
 		switch {
 		case r.namespace != "" && r.namespace != namespace:
 		case len(r.urls) > 0:
-			urls = append(urls, object.Map{"verbs": list(r.verbs), "nonResourceURLs": list(r.urls)})
+			urls = append(urls, object.Map{"verbs": object.ListOf(r.verbs), "nonResourceURLs": object.ListOf(r.urls)})
 		default:
-			m := object.Map{"verbs": list(r.verbs), "apiGroups": list(r.groups), "resources": list(r.resources)}
+			m := object.Map{"verbs": object.ListOf(r.verbs), "apiGroups": object.ListOf(r.groups), "resources": object.ListOf(r.resources)}
 			if len(r.names) > 0 {
-				m["resourceNames"] = list(r.names)
+				m["resourceNames"] = object.ListOf(r.names)
 			}
 			resources = append(resources, m)
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube"
 	"quorumlab/lab/kube/encryption"
@@ -106,29 +107,20 @@ func (s *Server) sync(ctx context.Context, c *cache) {
 		if err != nil {
 			s.Log("W", "watcher.go:331", "watch chan error: "+err.Error())
 		}
-		pause(ctx, relistPause)
+		lab.Sleep(ctx, relistPause)
 	}
 }
 
 // begin makes what is missing, and opens the door to those who need a role.
 func (s *Server) begin(ctx context.Context) {
 	s.bootstrap(ctx)
-	pause(ctx, rolesPause)
+	lab.Sleep(ctx, rolesPause)
 	s.access.open()
 	s.present(ctx)
 }
 
 // Synced waits until the server has its copy of etcd.
 func (s *Server) Synced(ctx context.Context) error { return s.cache[0].reached(ctx, 0) }
-
-func pause(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-	case <-t.C:
-	}
-}
 
 // User is who asks.
 type User struct {

@@ -30,7 +30,7 @@ func (s *asked) ask(t target, o object.Object, user User) error {
 	for _, field := range []string{"uid", "extra"} {
 		delete(spec, field)
 	}
-	spec["username"], spec["groups"] = user.Name, list(user.Groups)
+	spec["username"], spec["groups"] = user.Name, object.ListOf(user.Groups)
 	if user.Credential != "" {
 		spec["extra"] = credential(user)
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/etcd/client"
 	"quorumlab/lab/kube/object"
@@ -65,7 +66,7 @@ func (s *Server) compactPeriodically(ctx context.Context, etcd client.Client) {
 	key := []byte("compact_rev_key")
 	var version, revision int64
 	for s.Options.compactionInterval > 0 {
-		if pause(ctx, max(s.Options.compactionInterval, time.Second)); ctx.Err() != nil {
+		if lab.Sleep(ctx, max(s.Options.compactionInterval, time.Second)); ctx.Err() != nil {
 			return
 		}
 		r, err := etcd.Txn(ctx, &api.TxnRequest{

@@ -2,6 +2,7 @@ package apiserver
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -77,7 +78,7 @@ func (s *Server) create(ctx context.Context, t target, o object.Object, dry bool
 	value := valueOf(o)
 	if dry {
 		if is, err := s.read(ctx, t.key()); err != nil || is != nil {
-			return nil, cmpErr(err, exists(t))
+			return nil, cmp.Or[error](err, exists(t))
 		}
 		return newStored(t.key(), 0, value), nil
 	}
@@ -95,13 +96,6 @@ func (s *Server) create(ctx context.Context, t target, o object.Object, dry bool
 	}
 	s.afterCreate(ctx, t, o)
 	return one, nil
-}
-
-func cmpErr(err error, otherwise *object.Status) error {
-	if err != nil {
-		return err
-	}
-	return otherwise
 }
 
 func exists(t target) *object.Status {

@@ -36,7 +36,7 @@ func (w *work) autoscale(ctx context.Context, o object.Object) (time.Duration, e
 	var conditions object.List
 	state := func(kind, status, reason, message string) {
 		c := object.Map{"type": kind, "status": status, "reason": reason, "message": message, "lastTransitionTime": now}
-		if was := condition(o, kind); was.Text("status") == status {
+		if was := object.Condition(o, kind); was.Text("status") == status {
 			c["lastTransitionTime"] = was["lastTransitionTime"]
 		}
 		conditions = append(conditions, c)

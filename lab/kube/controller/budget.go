@@ -21,7 +21,7 @@ func (w *work) budget(ctx context.Context, o object.Object) (time.Duration, erro
 	status := object.Object{}
 	owners := map[string]bool{}
 	for _, pod := range w.All(pods, o.Namespace()) {
-		if !selector.Matches(pod.Labels()) || over(pod) {
+		if !selector.Matches(pod.Labels()) || object.Finished(pod) {
 			continue
 		}
 		there++
@@ -50,7 +50,7 @@ func (w *work) budget(ctx context.Context, o object.Object) (time.Duration, erro
 		state, reason = "False", "InsufficientPods"
 	}
 	c := object.Map{"type": "DisruptionAllowed", "status": state, "reason": reason, "message": "", "observedGeneration": o.Int("metadata", "generation"), "lastTransitionTime": object.Seconds(time.Now())}
-	if was := condition(o, "DisruptionAllowed"); was.Text("status") == state {
+	if was := object.Condition(o, "DisruptionAllowed"); was.Text("status") == state {
 		c["lastTransitionTime"] = was["lastTransitionTime"]
 	}
 	return again, w.setStatus(ctx, o, object.Map{

@@ -6,24 +6,8 @@ import (
 	"quorumlab/lab/kube/object"
 )
 
-// condition gives one of a status, or nil.
-func condition(o object.Object, kind string) object.Object {
-	for _, c := range o.Items("status", "conditions") {
-		if c.Text("type") == kind {
-			return c
-		}
-	}
-	return nil
-}
-
 // ready tells whether a pod takes part.
-func ready(pod object.Object) bool { return condition(pod, "Ready").Text("status") == "True" }
-
-// over tells whether a pod has ended for good.
-func over(pod object.Object) bool {
-	phase := pod.Text("status", "phase")
-	return phase == "Succeeded" || phase == "Failed"
-}
+func ready(pod object.Object) bool { return object.Condition(pod, "Ready").Text("status") == "True" }
 
 // leaving tells whether an object is being deleted.
 func leaving(o object.Object) bool { return o.Text("metadata", "deletionTimestamp") != "" }
@@ -33,6 +17,6 @@ func available(pod object.Object, seconds int64) (bool, time.Duration) {
 	if !ready(pod) {
 		return false, 0
 	}
-	wait := time.Until(condition(pod, "Ready").Time("lastTransitionTime").Add(time.Duration(seconds) * time.Second))
+	wait := time.Until(object.Condition(pod, "Ready").Time("lastTransitionTime").Add(time.Duration(seconds) * time.Second))
 	return seconds == 0 || wait <= 0, wait
 }

@@ -110,7 +110,7 @@ func (w *work) daemonSet(ctx context.Context, ds object.Object) (again time.Dura
 		var there []object.Object
 		for _, p := range on[node.Name()] {
 			switch {
-			case over(p) && !leaving(p), !stay && !leaving(p), len(there) > 0 && !leaving(p):
+			case object.Finished(p) && !leaving(p), !stay && !leaving(p), len(there) > 0 && !leaving(p):
 				acted = true
 				if err := w.deletePod(ctx, ds, p); err != nil {
 					return 0, err

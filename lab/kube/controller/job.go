@@ -102,10 +102,10 @@ func (w *work) job(ctx context.Context, job object.Object) (time.Duration, error
 
 // outcome returns the Complete or Failed condition of a Job, or nil if it has not finished.
 func outcome(job object.Object) object.Object {
-	if complete := condition(job, "Complete"); complete != nil {
+	if complete := object.Condition(job, "Complete"); complete != nil {
 		return complete
 	}
-	return condition(job, "Failed")
+	return object.Condition(job, "Failed")
 }
 
 // ended is when the last container of a pod did; zero while one runs.

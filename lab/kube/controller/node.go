@@ -66,7 +66,7 @@ func (w *work) node(ctx context.Context, node object.Object) (again time.Duratio
 		}
 	}
 	silent := time.Since(known.at)
-	if silent >= graceOfNodes && condition(node, "Ready").Text("status") != "Unknown" {
+	if silent >= graceOfNodes && object.Condition(node, "Ready").Text("status") != "Unknown" {
 		if node, err = w.lose(ctx, node); err != nil {
 			return 0, err
 		}
@@ -97,7 +97,7 @@ func (w *work) lose(ctx context.Context, node object.Object) (object.Object, err
 // taint gives a node the taints that keep pods away from it while it is not ready. With most of
 // the cluster away, it is not the nodes that are ill: nobody is sent away then.
 func (w *work) taint(ctx context.Context, node object.Object) (object.Object, error) {
-	key := map[string]string{"Unknown": unreachable, "False": notReady}[condition(node, "Ready").Text("status")]
+	key := map[string]string{"Unknown": unreachable, "False": notReady}[object.Condition(node, "Ready").Text("status")]
 	away, all := 0, w.All(nodes, "")
 	for _, one := range all {
 		if !ready(one) {

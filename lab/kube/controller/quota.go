@@ -50,7 +50,7 @@ func (w *work) quota(ctx context.Context, o object.Object) (time.Duration, error
 
 // aboutEnded hears of pods that have ended: they are no longer counted.
 func aboutEnded(m *manager, n *informer.News) (keys []string) {
-	if n.Type != pods || n.Is == nil || !over(n.Is) || n.Was != nil && over(n.Was) {
+	if n.Type != pods || n.Is == nil || !object.Finished(n.Is) || n.Was != nil && object.Finished(n.Was) {
 		return nil
 	}
 	for _, q := range m.All(quotas, n.Is.Namespace()) {

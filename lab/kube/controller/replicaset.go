@@ -101,7 +101,7 @@ func (w *work) replicaSet(ctx context.Context, rs object.Object) (again time.Dur
 	for _, pod := range mine {
 		if leaving(pod) {
 			leave++
-		} else if !over(pod) {
+		} else if !object.Finished(pod) {
 			active = append(active, pod)
 		}
 	}
@@ -147,7 +147,7 @@ func (w *work) replicaStatus(ctx context.Context, rs object.Object, active []obj
 	}
 	var conditions any
 	if failed != nil {
-		c := condition(rs, replicaFailure)
+		c := object.Condition(rs, replicaFailure)
 		if c == nil {
 			c = object.Object{"type": replicaFailure, "status": "True", "reason": "FailedCreate", "message": failed.Error(), "lastTransitionTime": object.Seconds(time.Now())}
 		}

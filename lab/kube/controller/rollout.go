@@ -35,9 +35,9 @@ func (r *rollout) status(ctx context.Context) (again time.Duration, err error) {
 		r.set("Available", "False", "MinimumReplicasUnavailable", "Deployment does not have minimum availability.")
 	}
 	r.conditions = slices.DeleteFunc(r.conditions, func(c any) bool {
-		return object.At(c, "type") == replicaFailure && condition(r.current, replicaFailure) == nil
+		return object.At(c, "type") == replicaFailure && object.Condition(r.current, replicaFailure) == nil
 	})
-	if c := condition(r.current, replicaFailure); c != nil {
+	if c := object.Condition(r.current, replicaFailure); c != nil {
 		r.set(replicaFailure, "True", c.Text("reason"), c.Text("message"))
 	}
 	again = r.progress(updated, isReady, usable, replicas)
@@ -50,7 +50,7 @@ func (r *rollout) status(ctx context.Context) (again time.Duration, err error) {
 // progress keeps the condition that `kubectl rollout status` reads.
 func (r *rollout) progress(updated, isReady, usable, replicas int64) (again time.Duration) {
 	deadline := time.Duration(r.d.Int("spec", "progressDeadlineSeconds")) * time.Second
-	was := condition(r.d, "Progressing")
+	was := object.Condition(r.d, "Progressing")
 	name := fmt.Sprintf("ReplicaSet %q", r.current.Name())
 	moved := r.d.Int("status", "updatedReplicas") != updated || r.d.Int("status", "readyReplicas") != isReady || r.d.Int("status", "availableReplicas") != usable || r.d.Int("status", "replicas") != replicas
 	switch {
@@ -72,7 +72,7 @@ func (r *rollout) progress(updated, isReady, usable, replicas int64) (again time
 	if deadline == 0 || r.complete() || r.d.True("spec", "paused") {
 		return 0
 	}
-	return max(time.Second, time.Until(condition(object.Object{"status": object.Map{"conditions": r.conditions}}, "Progressing").Time("lastUpdateTime").Add(deadline)))
+	return max(time.Second, time.Until(object.Condition(object.Object{"status": object.Map{"conditions": r.conditions}}, "Progressing").Time("lastUpdateTime").Add(deadline)))
 }
 
 // set gives a condition; its time is that of the last change of its status.

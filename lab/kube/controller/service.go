@@ -58,7 +58,7 @@ func (w *work) behind(svc object.Object) (all []object.Object, ok bool) {
 		return nil, false
 	}
 	for _, pod := range w.All(pods, svc.Namespace()) {
-		if labelled(selector).Matches(pod.Labels()) && pod.Text("status", "podIP") != "" && !over(pod) {
+		if labelled(selector).Matches(pod.Labels()) && pod.Text("status", "podIP") != "" && !object.Finished(pod) {
 			all = append(all, pod)
 		}
 	}

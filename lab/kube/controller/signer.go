@@ -26,7 +26,7 @@ var signers = map[string]string{
 // certify signs a request that somebody has approved.
 func (w *work) certify(ctx context.Context, o object.Object) (time.Duration, error) {
 	granted := signers[o.Text("spec", "signerName")]
-	if granted == "" || condition(o, "Approved") == nil || condition(o, "Denied") != nil || condition(o, "Failed") != nil || o.Text("status", "certificate") != "" {
+	if granted == "" || object.Condition(o, "Approved") == nil || object.Condition(o, "Denied") != nil || object.Condition(o, "Failed") != nil || o.Text("status", "certificate") != "" {
 		return 0, nil
 	}
 	var usages []string

@@ -63,7 +63,7 @@ func (w *work) nextMember(ctx context.Context, set object.Object, named map[stri
 		switch {
 		case pod == nil:
 			err = w.createMember(ctx, set, name(i), i, update)
-		case over(pod) && !leaving(pod):
+		case object.Finished(pod) && !leaving(pod):
 			err = w.deleteMember(ctx, set, pod)
 		case ready(pod) && !leaving(pod):
 			delete(named, name(i))

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
@@ -73,7 +74,7 @@ func (c *Candidate) Hold(ctx context.Context, lead func(ctx context.Context, fir
 	c.Timing = cmp.Or(c.Timing, defaultTiming)
 	c.Log("I", "leaderelection.go:258", fmt.Sprintf(`"Attempting to acquire leader lease..." lock="%s/%s"`, c.Namespace, c.Name))
 	for !c.try(ctx) {
-		Sleep(ctx, c.Timing.RetryPeriod)
+		lab.Sleep(ctx, c.Timing.RetryPeriod)
 		if ctx.Err() != nil {
 			return
 		}
@@ -87,7 +88,7 @@ func (c *Candidate) Hold(ctx context.Context, lead func(ctx context.Context, fir
 		r.Tell(ctx, c.lease, object.Happening{Reason: "LeaderElection", Message: c.Identity + " became leader"})
 	}
 	for renewed := time.Now(); ; {
-		Sleep(ctx, c.Timing.RetryPeriod)
+		lab.Sleep(ctx, c.Timing.RetryPeriod)
 		if ctx.Err() != nil {
 			return
 		}

@@ -14,6 +14,7 @@ import (
 	"sync"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
 	"quorumlab/lab/kube/rest"
@@ -110,17 +111,9 @@ func (in *Informer) Run(ctx context.Context) {
 		go func() {
 			for ctx.Err() == nil {
 				_ = in.follow(ctx, k) // however it ended, it begins anew
-				Sleep(ctx, retryAfter+time.Duration(i)*time.Millisecond)
+				lab.Sleep(ctx, retryAfter+time.Duration(i)*time.Millisecond)
 			}
 		}()
-	}
-}
-
-// Sleep waits, but not longer than ctx lasts.
-func Sleep(ctx context.Context, d time.Duration) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(d):
 	}
 }
 

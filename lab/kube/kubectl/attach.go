@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -98,7 +99,7 @@ func copies(f *factory) *cobra.Command {
 				return fmt.Errorf("%s doesn't exist in local filesystem", from.path)
 			}
 		}
-		f.namespace = orElse(remote.namespace, f.namespace)
+		f.namespace = cmp.Or(remote.namespace, f.namespace)
 		pod, err := f.podOf(c.Context(), remote.pod)
 		if err != nil {
 			return err

@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"strconv"
@@ -61,7 +62,7 @@ func autoscale(f *factory) *cobra.Command {
 			q.args = args
 			items, err := f.find(c.Context(), q)
 			return each(items, err, func(of *item) error {
-				i := f.made("hpa", orElse(name, of.name))
+				i := f.made("hpa", cmp.Or(name, of.name))
 				i.namespace = of.namespace
 				spec := object.Map{"maxReplicas": most, "scaleTargetRef": object.Map{"apiVersion": of.APIVersion(), "kind": of.Kind, "name": of.name}}
 				if least > 0 {

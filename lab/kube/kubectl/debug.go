@@ -169,7 +169,7 @@ func (d *debugging) debugger(name string) object.Map {
 		c["tty"] = true
 	}
 	if len(d.command) > 0 {
-		c["command"] = words(d.command)
+		c["command"] = object.ListOf(d.command)
 	}
 	if d.pull != "" {
 		c["imagePullPolicy"] = d.pull
@@ -258,7 +258,7 @@ func (d *debugging) copied(of *item) error {
 			c["image"] = d.image
 		}
 		if len(d.command) > 0 {
-			c["command"] = words(d.command)
+			c["command"] = object.ListOf(d.command)
 			delete(c, "args")
 		}
 		if may := profiles[d.profile]; may != nil {

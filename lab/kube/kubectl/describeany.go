@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -293,7 +294,7 @@ func (p *page) slice() {
 		p.put(0, "Ports:\n  Name\tPort\tProtocol\n  ----\t----\t--------")
 	}
 	for _, port := range ports {
-		p.put(1, "%s\t%d\t%s", orElse(port.Text("name"), "<unset>"), port.Int("port"), port.Text("protocol"))
+		p.put(1, "%s\t%d\t%s", cmp.Or(port.Text("name"), "<unset>"), port.Int("port"), port.Text("protocol"))
 	}
 	all := p.about.Items("endpoints")
 	if len(all) == 0 {
@@ -326,7 +327,7 @@ func (p *page) endpoints() {
 		if ports := subset.Items("ports"); len(ports) > 0 {
 			p.put(1, "Ports:\n    Name\tPort\tProtocol\n    ----\t----\t--------")
 			for _, port := range ports {
-				p.put(2, "%s\t%d\t%s", orElse(port.Text("name"), "<unset>"), port.Int("port"), port.Text("protocol"))
+				p.put(2, "%s\t%d\t%s", cmp.Or(port.Text("name"), "<unset>"), port.Int("port"), port.Text("protocol"))
 			}
 		}
 		p.put(0, "")

@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -30,7 +31,7 @@ func (p *page) ingress() {
 	}
 	p.put(0, "Rules:\n  Host\tPath\tBackends\n  ----\t----\t--------")
 	for _, rule := range o.Items("spec", "rules") {
-		p.put(1, "%s\t", orElse(rule.Text("host"), "*"))
+		p.put(1, "%s\t", cmp.Or(rule.Text("host"), "*"))
 		for _, way := range rule.Items("http", "paths") {
 			p.put(2, "\t%s \t%s", way.Text("path"), p.backend(way.Map("backend")))
 		}
@@ -78,7 +79,7 @@ func (p *page) policy() {
 	p.put(0, "Created on:\t%s", o.Time("metadata", "creationTimestamp").UTC())
 	p.head("labels annotations")
 	who := object.SelectorOf(o.Map("spec", "podSelector")).String()
-	p.put(0, "Spec:\n  PodSelector:     %s", orElse(who, "<none> (Allowing the specific traffic to all pods in this namespace)"))
+	p.put(0, "Spec:\n  PodSelector:     %s", cmp.Or(who, "<none> (Allowing the specific traffic to all pods in this namespace)"))
 	types := strings.Join(texts(o.List("spec", "policyTypes")), ", ")
 	p.traffic("ingress", "From", "source", strings.Contains(types, "Ingress"))
 	p.traffic("egress", "To", "destination", strings.Contains(types, "Egress"))
@@ -105,11 +106,11 @@ func (p *page) traffic(way, word, end string, is bool) {
 			p.put(2, "To Port: <any> (traffic allowed to all ports)")
 		}
 		for _, port := range ports {
-			protocol := orElse(port.Text("protocol"), "TCP")
+			protocol := cmp.Or(port.Text("protocol"), "TCP")
 			if port["endPort"] != nil {
 				p.put(2, "To Port Range: %v-%v/%s", port["port"], port["endPort"], protocol)
 			} else {
-				p.put(2, "To Port: %v/%s", orElse(strings.Join(below(port["port"], nil), ""), "<any>"), protocol)
+				p.put(2, "To Port: %v/%s", cmp.Or(strings.Join(below(port["port"], nil), ""), "<any>"), protocol)
 			}
 		}
 		if len(peers) == 0 {

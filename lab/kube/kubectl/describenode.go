@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"net/url"
@@ -95,7 +96,7 @@ func (p *page) workload() {
 		has = p.about.Map("status", "capacity")
 	}
 	share := func(q object.Quantity, name string) string {
-		all, _ := object.ParseQuantity(orElse(fmt.Sprint(has[name]), "0")) // 0 where there is none
+		all, _ := object.ParseQuantity(cmp.Or(fmt.Sprint(has[name]), "0")) // 0 where there is none
 		percent := int64(0)
 		if all.Milli > 0 {
 			percent = int64(float64(q.Milli) / float64(all.Milli) * 100)

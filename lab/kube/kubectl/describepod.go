@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -167,7 +168,7 @@ func (p *page) amounts(level int, title string, all object.Map) {
 func (p *page) ports(title, which string, ports []object.Object) {
 	var all []string
 	for _, port := range ports {
-		text := fmt.Sprintf("%d/%s", port.Int(which), orElse(port.Text("protocol"), "TCP"))
+		text := fmt.Sprintf("%d/%s", port.Int(which), cmp.Or(port.Text("protocol"), "TCP"))
 		if name := port.Text("name"); name != "" {
 			text += " (" + name + ")"
 		}
@@ -205,7 +206,7 @@ func probeText(probe object.Object) string {
 		if !strings.HasPrefix(path, "/") {
 			path = "/" + path
 		}
-		text = fmt.Sprintf("http-get %s://%s:%v%s", strings.ToLower(orElse(get.Text("scheme"), "http")), get.Text("host"), get["port"], path)
+		text = fmt.Sprintf("http-get %s://%s:%v%s", strings.ToLower(cmp.Or(get.Text("scheme"), "http")), get.Text("host"), get["port"], path)
 	case probe["tcpSocket"] != nil:
 		text = fmt.Sprintf("tcp-socket %s:%v", probe.Text("tcpSocket", "host"), probe.At("tcpSocket", "port"))
 	case probe["grpc"] != nil:
@@ -250,7 +251,7 @@ func (p *page) environment(c object.Object) {
 			if strings.HasPrefix(path, "metadata.") && p.about.Kind() == "Pod" {
 				text = p.about.Text(strings.Split(path, ".")...)
 			}
-			text += " (" + orElse(from.Text("fieldRef", "apiVersion"), "v1") + ":" + path + ")"
+			text += " (" + cmp.Or(from.Text("fieldRef", "apiVersion"), "v1") + ":" + path + ")"
 		case from["resourceFieldRef"] != nil:
 			text = amountOf(c, from.Map("resourceFieldRef")) + " (" + from.Text("resourceFieldRef", "resource") + ")"
 		case from["secretKeyRef"] != nil:
@@ -357,7 +358,7 @@ func (p *page) source(v object.Object) {
 		if items := volume.Items("items"); kind.name == "downwardAPI" {
 			p.put(2, "Items:")
 			for _, one := range items {
-				p.put(3, "%s -> %s", orElse(one.Text("fieldRef", "fieldPath"), one.Text("resourceFieldRef", "resource")), one.Text("path"))
+				p.put(3, "%s -> %s", cmp.Or(one.Text("fieldRef", "fieldPath"), one.Text("resourceFieldRef", "resource")), one.Text("path"))
 			}
 		}
 		return

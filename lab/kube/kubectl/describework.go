@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -144,7 +145,7 @@ func (p *page) service() {
 		field{"LoadBalancer Ingress", "status.loadBalancer.ingress.ip?"}, field{"External Name", "spec.externalName?"})
 	slicesOf := p.inside("endpointslices")
 	for _, port := range o.Items("spec", "ports") {
-		name, protocol := orElse(port.Text("name"), "<unset>"), orElse(port.Text("protocol"), "TCP")
+		name, protocol := cmp.Or(port.Text("name"), "<unset>"), cmp.Or(port.Text("protocol"), "TCP")
 		p.put(0, "Port:\t%s\t%d/%s", name, port.Int("port"), protocol)
 		p.put(0, "TargetPort:\t%v/%s", port["targetPort"], protocol)
 		if n := port.Int("nodePort"); n != 0 {

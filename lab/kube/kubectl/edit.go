@@ -3,6 +3,7 @@ package kubectl
 //lint:file-ignore ST1005 kubectl's own words
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -51,7 +52,7 @@ func edit(f *factory) *cobra.Command {
 
 // editor is the command that people have chosen, or vi.
 func (f *factory) editor() []string {
-	words := strings.Fields(orElse(f.Getenv("KUBE_EDITOR"), f.Getenv("EDITOR")))
+	words := strings.Fields(cmp.Or(f.Getenv("KUBE_EDITOR"), f.Getenv("EDITOR")))
 	if len(words) == 0 {
 		return []string{"vi"}
 	}

@@ -3,6 +3,7 @@ package kubectl
 //lint:file-ignore ST1005 kubectl's own words
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -134,7 +135,7 @@ func portsOf(arg string, of, pod *item) (p forwarded, err error) {
 			local = remote
 		}
 	}
-	if p.local, err = strconv.Atoi(orElse(local, "0")); err != nil || p.local > 65535 {
+	if p.local, err = strconv.Atoi(cmp.Or(local, "0")); err != nil || p.local > 65535 {
 		return p, fmt.Errorf("error parsing local port '%s'", local)
 	}
 	if p.remote, err = strconv.Atoi(remote); err != nil || p.remote < 1 || p.remote > 65535 {

@@ -1,6 +1,7 @@
 package kubectl
 
 import (
+	"cmp"
 	"context"
 	"encoding/base64"
 	"fmt"
@@ -14,6 +15,7 @@ import (
 
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/resource"
+	"quorumlab/lab/kube/table"
 )
 
 // page is the description of one object while it is written. Columns are as wide as the
@@ -46,14 +48,7 @@ func when(t time.Time) string {
 	return t.UTC().Format(time.RFC1123Z)
 }
 
-func orNone(s string) string { return orElse(s, "<none>") }
-
-func orElse(s, other string) string {
-	if s == "" {
-		return other
-	}
-	return s
-}
+func orNone(s string) string { return cmp.Or(s, "<none>") }
 
 // lines writes a title and a list, each of it on a line.
 func (p *page) lines(title string, all []string) {
@@ -123,7 +118,7 @@ func (p *page) fields(level int, o object.Object, all ...field) {
 		if t, err := time.Parse(time.RFC3339, text); err == nil {
 			text = when(t)
 		}
-		p.put(level, "%s:\t%s", one.title, orElse(text, other))
+		p.put(level, "%s:\t%s", one.title, cmp.Or(text, other))
 	}
 }
 
@@ -215,16 +210,8 @@ func (p *page) told() {
 		if part := e.Text("involvedObject", "fieldPath"); part != "" {
 			message = part + ": " + message
 		}
-		p.put(1, "%s\t%s\t%s\t%s\t%s", e.Text("type"), e.Text("reason"), p.interval(e), orElse(e.Text("source", "component"), e.Text("reportingComponent")), message)
+		p.put(1, "%s\t%s\t%s\t%s\t%s", e.Text("type"), e.Text("reason"), p.interval(e), cmp.Or(e.Text("source", "component"), e.Text("reportingComponent")), message)
 	}
-}
-
-// firstSeen and lastSeen are when something happened first and last.
-func firstSeen(e object.Object) time.Time {
-	if t := e.Time("firstTimestamp"); !t.IsZero() {
-		return t
-	}
-	return e.Time("eventTime")
 }
 
 func lastSeen(e object.Object) time.Time {
@@ -233,16 +220,16 @@ func lastSeen(e object.Object) time.Time {
 			return t
 		}
 	}
-	return firstSeen(e)
+	return table.FirstSeen(e)
 }
 
 // interval tells how long ago something happened, and how often since when.
 func (p *page) interval(e object.Object) string {
 	ago := func(t time.Time) string { return object.Since(p.Now(), t) }
 	if n := max(e.Int("count"), e.Int("series", "count")); n > 1 {
-		return fmt.Sprintf("%s (x%d over %s)", ago(lastSeen(e)), n, ago(firstSeen(e)))
+		return fmt.Sprintf("%s (x%d over %s)", ago(lastSeen(e)), n, ago(table.FirstSeen(e)))
 	}
-	return ago(firstSeen(e))
+	return ago(table.FirstSeen(e))
 }
 
 // texts gives the texts of a list.

@@ -22,15 +22,6 @@ import (
 	"quorumlab/lab/kube/object"
 )
 
-// words makes a list of texts.
-func words(all []string) object.List {
-	l := make(object.List, len(all))
-	for i, one := range all {
-		l[i] = one
-	}
-	return l
-}
-
 // recipes are what `kubectl create` makes without a file.
 var recipes = []recipe{
 	{"ingress", "ingress", "Create an ingress with the specified name", nil, "ingress:", ingressFlags},
@@ -46,7 +37,7 @@ var recipes = []recipe{
 			for _, image := range *images {
 				c := object.Map{"name": containerName(image), "image": image, "resources": object.Map{}}
 				if len(command) > 0 {
-					c["command"] = words(command)
+					c["command"] = object.ListOf(command)
 				}
 				if *port > 0 {
 					c["ports"] = object.List{object.Map{"containerPort": int64(*port)}}
@@ -190,7 +181,7 @@ var recipes = []recipe{
 				spec["hard"] = amounts
 			}
 			if len(*scopes) > 0 {
-				spec["scopes"] = words(*scopes)
+				spec["scopes"] = object.ListOf(*scopes)
 			}
 			o["spec"], o["status"] = spec, object.Map{}
 			return err
@@ -245,7 +236,7 @@ func containerName(image string) string {
 func jobSpec(name, image, restart string, command []string) object.Map {
 	c := object.Map{"name": name, "image": image, "resources": object.Map{}}
 	if len(command) > 0 {
-		c["command"] = words(command)
+		c["command"] = object.ListOf(command)
 	}
 	return object.Map{"template": object.Map{"metadata": object.Map{}, "spec": object.Map{"containers": object.List{c}, "restartPolicy": restart}}}
 }
@@ -408,14 +399,14 @@ func roleFlags(cluster bool) func(*factory, *pflag.FlagSet) func(object.Object, 
 			}
 			rules := object.List{}
 			for _, group := range slices.Sorted(maps.Keys(groups)) {
-				rule := object.Map{"apiGroups": object.List{group}, "resources": groups[group], "verbs": words(*verbs)}
+				rule := object.Map{"apiGroups": object.List{group}, "resources": groups[group], "verbs": object.ListOf(*verbs)}
 				if len(*names) > 0 {
-					rule["resourceNames"] = words(*names)
+					rule["resourceNames"] = object.ListOf(*names)
 				}
 				rules = append(rules, rule)
 			}
 			if len(*urls) > 0 {
-				rules = append(rules, object.Map{"nonResourceURLs": words(*urls), "verbs": words(*verbs)})
+				rules = append(rules, object.Map{"nonResourceURLs": object.ListOf(*urls), "verbs": object.ListOf(*verbs)})
 			}
 			o["rules"] = rules
 			return nil

@@ -3,6 +3,7 @@ package kubectl
 //lint:file-ignore ST1005 kubectl's own words
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -52,9 +53,9 @@ func run(f *factory) *cobra.Command {
 			i := f.made("pod", args[0])
 			container := object.Map{"name": args[0], "image": image, "resources": object.Map{}}
 			if rest := args[1:]; len(rest) > 0 && asCommand {
-				container["command"] = words(rest)
+				container["command"] = object.ListOf(rest)
 			} else if len(rest) > 0 {
-				container["args"] = words(rest)
+				container["args"] = object.ListOf(rest)
 			}
 			if exposes != "" {
 				var err error
@@ -226,12 +227,12 @@ func expose(f *factory) *cobra.Command {
 					if _, err := strconv.Atoi(one); err != nil {
 						return err
 					}
-					ports = append(ports, object.Map{"port": numberOr(one), "protocol": orElse(protocol, "TCP"), "targetPort": numberOr(orElse(target, one))})
+					ports = append(ports, object.Map{"port": numberOr(one), "protocol": cmp.Or(protocol, "TCP"), "targetPort": numberOr(cmp.Or(target, one))})
 				}
 				if port == "" {
 					for _, one := range has {
 						n := one.Int("containerPort") + one.Int("port")
-						ports = append(ports, object.Map{"port": n, "protocol": orElse(one.Text("protocol"), orElse(protocol, "TCP")), "targetPort": numberOr(orElse(target, fmt.Sprint(n)))})
+						ports = append(ports, object.Map{"port": n, "protocol": cmp.Or(one.Text("protocol"), cmp.Or(protocol, "TCP")), "targetPort": numberOr(cmp.Or(target, fmt.Sprint(n)))})
 					}
 				}
 				if len(ports) == 0 {
@@ -242,7 +243,7 @@ func expose(f *factory) *cobra.Command {
 						one.(object.Map)["name"] = fmt.Sprintf("port-%d", n+1)
 					}
 				}
-				s := f.made("service", orElse(name, i.name))
+				s := f.made("service", cmp.Or(name, i.name))
 				s.namespace = i.namespace
 				given := i.object.Map("metadata", "labels")
 				if len(labels) > 0 {

@@ -48,7 +48,7 @@ func token(f *factory) *cobra.Command {
 			spec["expirationSeconds"] = int64(duration / time.Second)
 		}
 		if len(audiences) > 0 {
-			spec["audiences"] = words(audiences)
+			spec["audiences"] = object.ListOf(audiences)
 		}
 		if kind != "" {
 			to := object.Map{"kind": kind, "apiVersion": "v1", "name": name}

@@ -139,7 +139,7 @@ func (a *agent) want() {
 	a.k.mu.Lock()
 	defer a.k.mu.Unlock()
 	all = slices.DeleteFunc(all, func(want *manifest.Pod) bool { // a finished pod does not run again after a reboot
-		return finished(objects[want.UID]) && !slices.ContainsFunc(a.k.pods, func(p *pod) bool { return p.UID == want.UID })
+		return object.Finished(objects[want.UID]) && !slices.ContainsFunc(a.k.pods, func(p *pod) bool { return p.UID == want.UID })
 	})
 	same := slices.EqualFunc(all, a.k.bound, func(x, y *manifest.Pod) bool {
 		return x.UID == y.UID && slices.EqualFunc(x.Spec.Containers, y.Spec.Containers, func(a, b *manifest.Container) bool { return a.Image == b.Image })

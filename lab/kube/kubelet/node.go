@@ -7,7 +7,7 @@ import (
 	"time"
 	"uuid"
 
-	"quorumlab/lab/kube/informer"
+	"quorumlab/lab"
 	"quorumlab/lab/kube/object"
 	"quorumlab/lab/kube/registry"
 )
@@ -41,7 +41,7 @@ func (a *agent) register(ctx context.Context) (ok bool) {
 			return true
 		}
 		a.k.note("E", "kubelet_node_status.go:107", fmt.Sprintf(`"Unable to register node with API server" err=%q node=%q`, err, a.name))
-		informer.Sleep(ctx, registerEvery)
+		lab.Sleep(ctx, registerEvery)
 	}
 	return false
 }
@@ -159,13 +159,13 @@ func (a *agent) renew(ctx context.Context) {
 		cancel()
 		if lease = next; err != nil && ctx.Err() == nil {
 			a.k.note("E", "controller.go:195", fmt.Sprintf(`"Failed to update lease" err=%q`, err))
-			informer.Sleep(ctx, registerEvery)
+			lab.Sleep(ctx, registerEvery)
 			continue
 		}
 		if a.moved(a.One(nodeType, "", a.name)) {
 			a.Wake()
 		}
-		informer.Sleep(ctx, leaseEvery)
+		lab.Sleep(ctx, leaseEvery)
 	}
 }
 

@@ -118,7 +118,7 @@ func (a *agent) prepare(ctx context.Context) (done bool) {
 	for _, o := range a.All(podType, "") {
 		old, seen := known[o.UID()]
 		current[o.UID()] = old
-		if seen && (old == nil || old.problem == nil) || mirrors(o) || finished(o) || !a.k.executes(o) {
+		if seen && (old == nil || old.problem == nil) || mirrors(o) || object.Finished(o) || !a.k.executes(o) {
 			continue
 		}
 		w := a.k.newWorkload(o, func(plural, name string) (object.Object, error) {
@@ -137,11 +137,6 @@ func (a *agent) prepare(ctx context.Context) (done bool) {
 	defer a.k.mu.Unlock()
 	a.k.workloads = current
 	return done
-}
-
-func finished(pod object.Object) bool {
-	phase := pod.Text("status", "phase")
-	return phase == "Succeeded" || phase == "Failed"
 }
 
 // container returns the specification of a container, or nil. w may be nil.

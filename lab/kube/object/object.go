@@ -208,3 +208,28 @@ func (o Object) Owner() Object {
 	}
 	return nil
 }
+
+// Finished reports whether a Pod has succeeded or failed.
+func Finished(pod Object) bool {
+	phase := pod.Text("status", "phase")
+	return phase == "Succeeded" || phase == "Failed"
+}
+
+// Condition returns an object's condition of a type, or nil.
+func Condition(o Object, kind string) Object {
+	for _, c := range o.Items("status", "conditions") {
+		if c.Text("type") == kind {
+			return c
+		}
+	}
+	return nil
+}
+
+// ListOf converts strings to a list, which is never nil.
+func ListOf(texts []string) List {
+	all := make(List, len(texts))
+	for i, one := range texts {
+		all[i] = one
+	}
+	return all
+}

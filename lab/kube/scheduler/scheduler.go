@@ -66,12 +66,7 @@ func (s *scheduler) helps(n *informer.News) bool {
 	if n.Type == nodes {
 		return n.Was == nil || n.Is != nil && Changed(n.Was, n.Is)
 	}
-	return n.Type == pods && n.Was.Text("spec", "nodeName") != "" && (n.Is == nil || over(n.Is) && !over(n.Was))
-}
-
-func over(pod object.Object) bool {
-	phase := pod.Text("status", "phase")
-	return phase == "Succeeded" || phase == "Failed"
+	return n.Type == pods && n.Was.Text("spec", "nodeName") != "" && (n.Is == nil || object.Finished(n.Is) && !object.Finished(n.Was))
 }
 
 // schedule finds a node for every pod that waits, those of the highest priority first; ok is
@@ -84,10 +79,10 @@ func (s *scheduler) schedule(ctx context.Context) (ok bool) {
 		}
 		switch {
 		case pod.Text("spec", "nodeName") != "":
-			if !over(pod) {
+			if !object.Finished(pod) {
 				placed = append(placed, pod)
 			}
-		case pod.Text("metadata", "deletionTimestamp") == "" && pod.Text("spec", "schedulerName") == object.Scheduler && !over(pod) && !s.tried[pod.UID()]:
+		case pod.Text("metadata", "deletionTimestamp") == "" && pod.Text("spec", "schedulerName") == object.Scheduler && !object.Finished(pod) && !s.tried[pod.UID()]:
 			waiting = append(waiting, pod)
 		}
 	}

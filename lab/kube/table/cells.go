@@ -91,7 +91,7 @@ var cells = map[string]cell{
 	"gates": of(func(o object.Object) string {
 		gates, met := o.Items("spec", "readinessGates"), 0
 		for _, g := range gates {
-			if condition(o, g.Text("conditionType")).Text("status") == "True" {
+			if object.Condition(o, g.Text("conditionType")).Text("status") == "True" {
 				met++
 			}
 		}
@@ -240,9 +240,9 @@ var cells = map[string]cell{
 		}
 		return kind + "/" + owner.Text("name")
 	}),
-	"dangling": of(func(o object.Object) string { return cmp.Or(condition(o, "Dangling").Text("status"), "?") }),
+	"dangling": of(func(o object.Object) string { return cmp.Or(object.Condition(o, "Dangling").Text("status"), "?") }),
 	"shares": of(func(o object.Object) string {
-		return text(cmpAny(o.At("spec", "limited", "nominalConcurrencyShares"), o.At("spec", "exempt", "nominalConcurrencyShares")), none)
+		return text(cmp.Or(o.At("spec", "limited", "nominalConcurrencyShares"), o.At("spec", "exempt", "nominalConcurrencyShares")), none)
 	}),
 	"cidrs": of(func(o object.Object) string {
 		var all []string
@@ -266,7 +266,7 @@ var cells = map[string]cell{
 		return o.Text("spec", "service", "namespace") + "/" + o.Text("spec", "service", "name")
 	}),
 	"available": of(func(o object.Object) string {
-		c := condition(o, "Available")
+		c := object.Condition(o, "Available")
 		switch status := c.Text("status"); status {
 		case "":
 			return "Unknown"
@@ -276,23 +276,6 @@ var cells = map[string]cell{
 			return fmt.Sprintf("%s (%s)", status, c.Text("reason"))
 		}
 	}),
-}
-
-func cmpAny(a, b any) any {
-	if a != nil {
-		return a
-	}
-	return b
-}
-
-// condition gives one of status.conditions; nil reads as an empty one.
-func condition(o object.Object, kind string) object.Object {
-	for _, c := range o.Items("status", "conditions") {
-		if c.Text("type") == kind {
-			return c
-		}
-	}
-	return nil
 }
 
 // health is the condition of a component, which has no status around it.
@@ -319,7 +302,7 @@ func job(o object.Object) string {
 		return "Terminating"
 	}
 	for _, kind := range []string{"Complete", "Failed", "Suspended", "FailureTarget", "SuccessCriteriaMet"} {
-		if condition(o, kind).Text("status") == "True" {
+		if object.Condition(o, kind).Text("status") == "True" {
 			return kind
 		}
 	}
@@ -427,7 +410,7 @@ func sliceEndpoints(o object.Object) string {
 
 func nodeStatus(o object.Object) string {
 	status := "Unknown"
-	switch condition(o, "Ready").Text("status") {
+	switch object.Condition(o, "Ready").Text("status") {
 	case "":
 	case "True":
 		status = "Ready"

@@ -21,7 +21,7 @@ func podOf(o object.Object) pod {
 	if reason := o.Text("status", "reason"); reason != "" {
 		status = reason
 	}
-	if condition(o, "PodScheduled").Text("reason") == "SchedulingGated" {
+	if object.Condition(o, "PodScheduled").Text("reason") == "SchedulingGated" {
 		status = "SchedulingGated"
 	}
 	total, ready, restarts := len(o.List("spec", "containers")), 0, 0
@@ -61,7 +61,7 @@ func podOf(o object.Object) pod {
 		break
 	}
 
-	if !beginning || condition(o, "Initialized").Text("status") == "True" {
+	if !beginning || object.Condition(o, "Initialized").Text("status") == "True" {
 		restarts, last = 0, time.Time{}
 		for _, c := range first {
 			if stays[c.Text("name")] {
@@ -82,7 +82,7 @@ func podOf(o object.Object) pod {
 		}
 		if status == "Completed" && running {
 			status = "NotReady"
-			if condition(o, "Ready").Text("status") == "True" {
+			if object.Condition(o, "Ready").Text("status") == "True" {
 				status = "Running"
 			}
 		}

@@ -1,6 +1,7 @@
 package shell
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -235,7 +236,7 @@ func (f *formatter) convert(b *strings.Builder, spec string, verb byte) error {
 		fmt.Fprintf(b, spec+string(verb), n)
 		return err
 	case 'e', 'E', 'f', 'F', 'g', 'G':
-		n, err := strconv.ParseFloat(orZero(arg), 64)
+		n, err := strconv.ParseFloat(cmp.Or(arg, "0"), 64)
 		fmt.Fprintf(b, spec+string(verb), n)
 		if err != nil {
 			return fmt.Errorf("%s: invalid number", arg)
@@ -246,20 +247,13 @@ func (f *formatter) convert(b *strings.Builder, spec string, verb byte) error {
 	return nil
 }
 
-func orZero(s string) string {
-	if s == "" {
-		return "0"
-	}
-	return s
-}
-
 // printfInteger reads a number in C's way, or the code of a character after a quote.
 func printfInteger(arg string) (int64, error) {
 	if len(arg) > 1 && (arg[0] == '\'' || arg[0] == '"') {
 		r, _ := utf8.DecodeRuneInString(arg[1:])
 		return int64(r), nil
 	}
-	n, err := strconv.ParseInt(orZero(strings.TrimSpace(arg)), 0, 64)
+	n, err := strconv.ParseInt(cmp.Or(strings.TrimSpace(arg), "0"), 0, 64)
 	if err != nil {
 		return n, fmt.Errorf("%s: invalid number", arg)
 	}

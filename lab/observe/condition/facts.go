@@ -93,7 +93,7 @@ func fill(template string, v starlark.Value) string {
 	}
 	if strings.Contains(text, "%c") {
 		at, _ := starlark.AsFloat(v)
-		return strings.Replace(text, "%c", Clock(int64(at*1e6)), 1)
+		return strings.Replace(text, "%c", readable.Clock(int64(at*1e6)), 1)
 	}
 	if strings.Contains(text, "%v") {
 		return strings.Replace(text, "%v", words0(v), 1)

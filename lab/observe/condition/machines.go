@@ -5,6 +5,7 @@ import (
 
 	"go.starlark.net/starlark"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 )
 
@@ -104,7 +105,7 @@ func processOf(m *Model, a arguments) starlark.Value {
 	if p == nil {
 		p, r.subject, r.summary = &process{}, a.text(1), "has not run on "+a.text(0)
 	} else if booted := m.known(a.text(0)).bootedMicros; !p.up && p.sinceMicros < booted {
-		r.summary = "has not started since the boot at " + Clock(booted)
+		r.summary = "has not started since the boot at " + readable.Clock(booted)
 	} else if !p.up {
 		r.summary = fmt.Sprintf("exited with code %d", p.exit)
 	}

@@ -1,20 +1,9 @@
 package condition
 
 import (
-	"fmt"
-
 	"go.starlark.net/starlark"
 	"go.starlark.net/syntax"
 )
-
-// Clock formats a time since boot as the timeline does, such as 0:12.
-func Clock(micros int64) string {
-	s := micros / 1e6
-	if s >= 3600 {
-		return fmt.Sprintf("%d:%02d:%02d", s/3600, s/60%60, s%60)
-	}
-	return fmt.Sprintf("%d:%02d", s/60, s%60)
-}
 
 // moment is the time of something that may not have happened, which 0 stands for.
 func moment(micros int64) starlark.Value {

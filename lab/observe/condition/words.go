@@ -371,7 +371,7 @@ func describeReboot(f *facts, m *Model, a arguments, v starlark.Value) {
 		f.addField(machine, "boots")
 		for _, name := range sortedKeys(m.computers) { // the learner may have rebooted the wrong one
 			if other := m.computers[name]; other.boots > 0 {
-				f.add(name, "was rebooted at "+Clock(other.bootedMicros))
+				f.add(name, "was rebooted at "+readable.Clock(other.bootedMicros))
 			}
 		}
 	default:
@@ -469,7 +469,7 @@ func describeLatest(f *facts, m *Model, a arguments, counts func(*deed) bool) {
 	m.Since(0)
 	for _, d := range slices.Backward(deedsOf(m, a)) {
 		if counts(d) {
-			f.add(server(a), none+" since this step began (the one at "+Clock(d.atMicros)+" came too early)")
+			f.add(server(a), none+" since this step began (the one at "+readable.Clock(d.atMicros)+" came too early)")
 			return
 		}
 	}

@@ -105,15 +105,6 @@ var Kinds = []Description{
 	},
 }
 
-// Describe returns the description of a kind, and whether there is such a kind.
-func Describe(kind Kind) (Description, bool) {
-	i := slices.IndexFunc(Kinds, func(d Description) bool { return d.Kind == kind })
-	if i < 0 {
-		return Description{}, false
-	}
-	return Kinds[i], true
-}
-
 // Finding is one thing that is broken.
 type Finding struct {
 	Kind Kind

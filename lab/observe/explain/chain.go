@@ -79,14 +79,14 @@ func (c cause) about(subject, one, several string) cause {
 func (c cause) sentence(again bool) string {
 	is, are, when := "is", "are", ""
 	switch {
-	case c.ended != 0 && c.at != 0 && clock(c.at) == clock(c.ended):
-		is, are, when = "was", "were", " briefly at "+clock(c.at)
+	case c.ended != 0 && c.at != 0 && readable.Clock(c.at) == readable.Clock(c.ended):
+		is, are, when = "was", "were", " briefly at "+readable.Clock(c.at)
 	case c.ended != 0 && c.at != 0:
-		is, are, when = "was", "were", " between "+clock(c.at)+" and "+clock(c.ended)
+		is, are, when = "was", "were", " between "+readable.Clock(c.at)+" and "+readable.Clock(c.ended)
 	case c.ended != 0:
-		is, are, when = "was", "were", " until "+clock(c.ended)
+		is, are, when = "was", "were", " until "+readable.Clock(c.ended)
 	case c.at != 0:
-		is, are, when = "has been", "have been", " since "+clock(c.at)
+		is, are, when = "has been", "have been", " since "+readable.Clock(c.at)
 	}
 	switch {
 	case again:
@@ -209,8 +209,8 @@ func (c *chain) merge(role string, one cause) bool {
 	}
 	t.subjects = append(t.subjects, one.subject)
 	slices.Sort(t.subjects)
-	t.delayed = t.delayed || clock(t.at) != clock(one.at)
-	t.clause, t.at, t.ended = fmt.Sprintf(t.several, list(t.subjects)), max(t.at, one.at), min(t.ended, one.ended)
+	t.delayed = t.delayed || readable.Clock(t.at) != readable.Clock(one.at)
+	t.clause, t.at, t.ended = fmt.Sprintf(t.several, readable.List(t.subjects)), max(t.at, one.at), min(t.ended, one.ended)
 	c.sentences[t.index].Text = t.sentence(t.again)
 	return true
 }
@@ -223,15 +223,6 @@ func (c *chain) signature() string {
 	}
 	slices.Sort(clauses)
 	return strings.Join(clauses, "\n")
-}
-
-// clock formats an instant as the timeline does.
-func clock(micros int64) string {
-	s := micros / 1e6
-	if s >= 3600 {
-		return fmt.Sprintf("%d:%02d:%02d", s/3600, s/60%60, s%60)
-	}
-	return fmt.Sprintf("%d:%02d", s/60, s%60)
 }
 
 // code quotes a command or an error on one line of limited length. It keeps both ends, which usually matter most.
@@ -247,14 +238,6 @@ func code(text string) string {
 		}
 	}
 	return "`" + string(runes) + "`"
-}
-
-// list joins names as a sentence does.
-func list(names []string) string {
-	if len(names) < 2 {
-		return strings.Join(names, "")
-	}
-	return strings.Join(names[:len(names)-1], ", ") + " and " + names[len(names)-1]
 }
 
 func duration(d time.Duration) string {

@@ -192,7 +192,7 @@ func (d *deed) sentence() event.Event {
 	}
 	sentence := event.Event{
 		State: roleFact, Why: kindChange, Value: d.by.Line, What: "terminal", At: d.at,
-		Text: fmt.Sprintf("At %s, %s %s.", clock(d.at), d.by.quoted(), strings.Join(details, "; ")),
+		Text: fmt.Sprintf("At %s, %s %s.", readable.Clock(d.at), d.by.quoted(), strings.Join(details, "; ")),
 	}
 	if host := d.entries[0].Host; host != recording.Workstation {
 		sentence.Member = host

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab"
 	"quorumlab/lab/disk"
 	"quorumlab/lab/etcd/member"
@@ -107,7 +108,7 @@ func (s *survey) separateClusters() []cause {
 	var described []string
 	var odd []*Node // those outside a cluster that is clearly the main one
 	for i, g := range s.clusters {
-		described = append(described, "("+list(nodeNames(g))+")")
+		described = append(described, "("+readable.List(nodeNames(g))+")")
 		if i > 0 || len(g) == len(s.clusters[1]) {
 			odd = append(odd, g...)
 		}
@@ -162,7 +163,7 @@ func (s *survey) blameReturnOfPower(c *cause) {
 			return started < back || started-back > recoveryTime || s.originOf(n.Name(), event.ChangedStart, "etcd").at > back
 		}) {
 			c.origin, c.lesson = origin{at: max(c.at, back)}, onSiteLoss
-			c.tail = list(nodeNames(g)) + " started when the power returned to site " + site + "."
+			c.tail = readable.List(nodeNames(g)) + " started when the power returned to site " + site + "."
 			if s.isOld(g) {
 				c.lead = oldClusterRuns(g)
 			}
@@ -196,7 +197,7 @@ func (s *survey) fenced() []*Node {
 }
 
 func oldClusterRuns(old []*Node) string {
-	return "The cluster from before the restore is still running on " + list(nodeNames(old)) + ". An old member must be " +
+	return "The cluster from before the restore is still running on " + readable.List(nodeNames(old)) + ". An old member must be " +
 		"stopped, and can join the restored cluster only as a new member, with an empty data directory."
 }
 
@@ -223,19 +224,19 @@ func (s *survey) whySeparate(odd []*Node) string {
 	case x.ClusterID == y.ClusterID && (a.Forced || b.Forced):
 		forced := slices.DeleteFunc(slices.Concat(s.clusters...), func(n *Node) bool { return !n.Process.Inspect().Forced() })
 		return "Each start with `--force-new-cluster` makes a cluster of one, without telling the other members. That " +
-			"happened on " + cmp.Or(list(nodeNames(forced)), s.forced.member) + "."
+			"happened on " + cmp.Or(readable.List(nodeNames(forced)), s.forced.member) + "."
 	case len(alone) > 0 && alone[0].Restored.At != 0:
-		return "The snapshot was restored for " + list(nodeNames(alone)) + " without an `--initial-cluster` that lists " +
+		return "The snapshot was restored for " + readable.List(nodeNames(alone)) + " without an `--initial-cluster` that lists " +
 			"all members. Each such restore makes a new cluster of one."
 	case len(alone) > 0 && exists(alone[0].Machine, manifestOf("kube-apiserver")) && !slices.Contains(alone, a) &&
 		!slices.ContainsFunc(s.clusters[0], func(n *Node) bool { return exists(n.Machine, manifestOf("kube-apiserver")) }):
-		return list(nodeNames(alone)) + " started a new cluster of one beside the external etcd. `kubeadm init` " +
+		return readable.List(nodeNames(alone)) + " started a new cluster of one beside the external etcd. `kubeadm init` " +
 			"creates such a local member unless it gets a `--config` that sets `etcd.external`."
 	case len(alone) > 0 && exists(alone[0].Machine, manifestOf("etcd")):
-		return list(nodeNames(alone)) + " started without data, from a manifest that lists no other member. kubeadm " +
+		return readable.List(nodeNames(alone)) + " started without data, from a manifest that lists no other member. kubeadm " +
 			"writes that for the first node of a new cluster. Further nodes must join instead."
 	case len(alone) > 0:
-		return list(nodeNames(alone)) + " started without data, and with no other member in `--initial-cluster`. Each " +
+		return readable.List(nodeNames(alone)) + " started without data, and with no other member in `--initial-cluster`. Each " +
 			"such start makes a new cluster of one."
 	case (a.Restored.At == 0) != (b.Restored.At == 0) && s.partialRestore() != nil:
 		return s.partialRestore()[0].lead

@@ -166,7 +166,7 @@ func lineDifference(before, after string) string {
 	if len(added) > maxLines {
 		pairs = append(pairs, readable.Count(len(added)-maxLines, "more line")+" changed")
 	}
-	return list(pairs)
+	return readable.List(pairs)
 }
 
 func someLines(lines []string) string {
@@ -177,7 +177,7 @@ func someLines(lines []string) string {
 	if len(lines) > maxLines {
 		quoted = append(quoted, readable.Count(len(lines)-maxLines, "more line"))
 	}
-	return list(quoted)
+	return readable.List(quoted)
 }
 
 // trimCommonStart shortens what a long text shares with another, so that code does not cut out their difference.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/etcd/member"
 )
 
@@ -76,7 +77,7 @@ func timeouts(seats []*seat, remark string) (all []cause) {
 		same := slices.DeleteFunc(slices.Clone(seats), func(o *seat) bool { return o.electionTimeout() != one.electionTimeout() })
 		all = append(all, cause{
 			kind: "timeout", lesson: onTuning, evidence: evidence{member: same[0].name},
-			clause: fmt.Sprintf("The election timeout of %s {is} %s%s", list(names(same)), duration(one.electionTimeout()), remark),
+			clause: fmt.Sprintf("The election timeout of %s {is} %s%s", readable.List(names(same)), duration(one.electionTimeout()), remark),
 		})
 	}
 	return all

@@ -1,6 +1,9 @@
 package explain
 
-import "quorumlab/lab/etcd/member"
+import (
+	"quorumlab/internal/readable"
+	"quorumlab/lab/etcd/member"
+)
 
 // election explains the latest election.
 func (s *survey) election() *chain {
@@ -17,7 +20,7 @@ func (s *survey) election() *chain {
 		}
 	}
 	if len(voters) >= s.quorum() && s.voters > 1 {
-		c.link(onQuorum, winner, "It needed %d of %d votes, and %s voted for it.", s.quorum(), s.voters, list(voters))
+		c.link(onQuorum, winner, "It needed %d of %d votes, and %s voted for it.", s.quorum(), s.voters, readable.List(voters))
 	}
 	former, now := s.seat(s.formerLeader), s.seat(winner)
 	switch {
@@ -48,7 +51,7 @@ func (s *survey) sayStalledLeader(c *chain, leader *seat) {
 		if slow.at < s.elected && slow.at > max(s.transferAsked, s.Explainer.running[change{former.name, "etcd"}]) {
 			c.say(roleFact, onTuning, evidence{member: leader.name, at: s.elected}, "%s lost the leadership at %s. A leader "+
 				"sends no heartbeats while it waits for its disk, and the election timeout of %s is %s.", former.name,
-				clock(s.elected), leader.name, duration(leader.electionTimeout()))
+				readable.Clock(s.elected), leader.name, duration(leader.electionTimeout()))
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"mvdan.cc/sh/v3/syntax"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/machine"
 	"quorumlab/lab/machine/shell"
 	"quorumlab/lab/machine/shellparse"
@@ -36,7 +37,7 @@ func (x *Explainer) jobEnded(u *Use, suspects []*call, exit int) {
 		why := c.causes[0]
 		x.failedJob = failedJob{u.by, x.Micros(), []cause{{
 			lesson: why.lesson, evidence: evidence{member: u.host, at: x.Micros()},
-			clause: fmt.Sprintf("At %s, %s failed in %s on %s. %s", clock(x.Micros()), u.name, code(u.by.Unit), u.host,
+			clause: fmt.Sprintf("At %s, %s failed in %s on %s. %s", readable.Clock(x.Micros()), u.name, code(u.by.Unit), u.host,
 				strings.NewReplacer("{is}", "was", "{are}", "were", "{,}", "", "{that}", "an").Replace(why.clause)),
 		}}}
 	}

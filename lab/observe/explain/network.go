@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab"
 	"quorumlab/lab/event"
 	"quorumlab/lab/machine/nettools"
@@ -136,7 +137,7 @@ func (s *survey) impairedLink(leg network.Leg) []cause {
 		o := s.originOf(leg.From, event.ChangedNetwork, kind, leg.To)
 		links := s.linksWith(kind, o)
 		if len(links) > 2 {
-			return "The network between " + list(endsOf(links)) + " {is}", o
+			return "The network between " + readable.List(endsOf(links)) + " {is}", o
 		}
 		return "The link between " + min(leg.From, leg.To) + " and " + max(leg.From, leg.To) + " {is}", o
 	})
@@ -235,7 +236,7 @@ func groupsOf(cut [][2]string) (described []string) {
 	}
 	lab.SortStable(groups, func(a, b []string) int { return len(a) - len(b) })
 	for _, g := range groups {
-		described = append(described, list(g))
+		described = append(described, readable.List(g))
 	}
 	return described
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/etcd/auth"
 	"quorumlab/lab/event"
@@ -192,7 +193,7 @@ func (s *survey) conclude(c *chain, began int64) {
 	if len(c.causes) == 0 && s.elected > began && s.formerLeader != "" {
 		c.say(roleLink, onFailover, evidence{member: s.history.leader, at: s.elected},
 			"The leader changed to %s at %s, while the request was waiting.",
-			s.history.leader, clock(s.elected))
+			s.history.leader, readable.Clock(s.elected))
 		s.whyLeaderLost(c, s.seat(s.formerLeader))
 	}
 	if len(c.causes) == 0 && s.reference != nil && s.elected < s.transferAsked && s.transferring(began) {

@@ -3,6 +3,8 @@ package explain
 import (
 	"slices"
 	"time"
+
+	"quorumlab/internal/readable"
 )
 
 // proposingMethods go through the log, so a member hands them to its leader once.
@@ -52,6 +54,6 @@ func (s *survey) whyLost(c *chain, one *call) (pending bool) {
 	}
 	c.say(roleFact, onFailover, evidence{member: leader.name, at: s.elected},
 		"%s became the leader at %s, but etcd forwards a %s only once, so %s did not send it again.",
-		leader.name, clock(s.elected), one.noun(), asked.name)
+		leader.name, readable.Clock(s.elected), one.noun(), asked.name)
 	return pending
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/etcd/member"
 )
 
@@ -100,7 +101,7 @@ func (s *survey) blameUnreached(c *chain, from *seat) {
 func (s *survey) whyNoElection(c *chain) {
 	if behind := s.unelectable(); behind != nil {
 		c.link(onFailover, behind[0].name, "Only %s can reach a quorum, but members do not vote for a candidate whose log "+
-			"is behind their own, so no election can succeed.", list(names(behind)))
+			"is behind their own, so no election can succeed.", readable.List(names(behind)))
 		for _, one := range s.runningVoters() {
 			s.blameUnreached(c, one)
 		}

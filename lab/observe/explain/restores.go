@@ -5,6 +5,7 @@ import (
 	"path"
 	"slices"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 )
@@ -51,7 +52,7 @@ func (s *survey) partialRestore() (causes []cause) {
 	for _, n := range restored {
 		causes = append(causes, cause{
 			kind: "corrupt", lesson: onRestores, evidence: evidence{member: n.Name()}, origin: s.known(n.Restored),
-			lead: "The data comes from a restore on " + list(nodeNames(restored)) + ", but not on " + list(nodeNames(leftOut)) +
+			lead: "The data comes from a restore on " + readable.List(nodeNames(restored)) + ", but not on " + readable.List(nodeNames(leftOut)) +
 				". A restore must include all members, and discards the writes after the snapshot. While a cluster " +
 				"still has its data and a quorum, replace a broken member instead.",
 		}.about(n.Name(), "%s {is} holding restored data", "%s {are} holding restored data"))
@@ -112,7 +113,7 @@ func (s *survey) failedRestore() []cause {
 	}
 	return []cause{{
 		lesson: onRestores, origin: origin{by: maker{f.By}}, evidence: evidence{what: "terminal", at: f.At},
-		lead:   fmt.Sprintf("At %s, your latest restore failed with %s.", clock(f.At), code(f.Err.Error())),
+		lead:   fmt.Sprintf("At %s, your latest restore failed with %s.", readable.Clock(f.At), code(f.Err.Error())),
 		clause: "That attempt restored nothing into " + code(f.Key) + where,
 	}}
 }

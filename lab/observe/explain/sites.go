@@ -63,7 +63,7 @@ func (s *survey) isOff(n *Node) bool {
 
 // withMachines names a site that has machines.
 func (s *survey) withMachines(site string) string {
-	return site + " (" + list(s.machinesIn(site)) + ")"
+	return site + " (" + readable.List(s.machinesIn(site)) + ")"
 }
 
 // lostSite describes a site that has machines, and that the rest of the cluster must do without.

@@ -106,7 +106,7 @@ func (s *survey) state(broken []string) *chain {
 	}
 	if r := s.restored; s.lostWritesRecently() && s.emptiedCluster() == nil {
 		c.say(roleFact, onRestores, evidence{at: r.at}, "At %s, etcd went back from revision %d to %d, so the writes in "+
-			"between are lost to this cluster.", clock(r.at), r.from, r.to)
+			"between are lost to this cluster.", readable.Clock(r.at), r.from, r.to)
 	}
 	if c.note(s.remarks()...); len(c.mentioned) == 0 {
 		c.note(s.recentPast()...)
@@ -124,7 +124,7 @@ func (s *survey) sayChecked(c *chain) {
 		rest = "It also checked the API servers and the way to them, but not nodes, controllers, workloads or who " +
 			"else can access etcd."
 	}
-	c.say(roleHealthy, onHealth, evidence{}, "The lab found no fault in the members' %s. %s", list(checked), rest)
+	c.say(roleHealthy, onHealth, evidence{}, "The lab found no fault in the members' %s. %s", readable.List(checked), rest)
 }
 
 // lostWritesRecently leaves out the cluster that an exercise tore down so that the learner can build one.
@@ -294,7 +294,7 @@ func (s *survey) blameRecentOutage(c *chain, since int64) {
 	}
 	for _, one := range o.causes {
 		if i := slices.IndexFunc(s.past, one.same); i >= 0 && since-s.past[i].ended < recoveryTime {
-			c.link(onFailover, "", "This follows from an outage that began at %s.", clock(o.began))
+			c.link(onFailover, "", "This follows from an outage that began at %s.", readable.Clock(o.began))
 			c.blame(s.past[i])
 		}
 	}
@@ -312,7 +312,7 @@ func (s *survey) admitIgnorance(c *chain) {
 		c.say(roleFact, onHealth, evidence{member: leader.name}, "%s is the leader now, and %s.", leader.name, s.attendance(leader))
 		s.sayDistance(c, leader)
 	} else if running := s.running(); len(running) > 0 {
-		c.say(roleFact, onHealth, evidence{}, "The running members are %s.", list(names(running)))
+		c.say(roleFact, onHealth, evidence{}, "The running members are %s.", readable.List(names(running)))
 	}
 	c.note(s.everythingWrong()...)
 	c.note(s.recentPast()...)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/etcd/member"
 	"quorumlab/lab/event"
@@ -59,7 +60,7 @@ func (s *survey) alarms() (noSpace, corrupt []cause) {
 		}
 		when := ""
 		if c.at != 0 { // an alarm that came with restored data has no time
-			when = " at " + clock(c.at)
+			when = " at " + readable.Clock(c.at)
 		}
 		if !s.reference.Inspect().HasMember(id) {
 			c.lead = "A former member raised the NOSPACE alarm. Its removal did not clear the alarm, and etcd refuses " +

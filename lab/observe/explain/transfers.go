@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/etcd/member"
 )
@@ -74,7 +75,7 @@ func (s *survey) noLeaderEndpoint(asked []string) *chain {
 	c.say(roleSymptom, "", terminal, "`etcdctl move-leader` found no leader among its endpoints.")
 	report := asked[0] + " reported that it is not the leader"
 	if len(asked) > 1 {
-		report = list(asked) + " each reported that it is not the leader"
+		report = readable.List(asked) + " each reported that it is not the leader"
 	}
 	c.blame(cause{
 		kind: "endpoint", lesson: onTransfer, evidence: terminal, clause: report,

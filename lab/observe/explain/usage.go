@@ -134,7 +134,7 @@ func (x *Explainer) explainUsage(cmd *command) *chain {
 			quoted[i] = shown(arg)
 		}
 		c.say(roleFact, "", terminal, "After %s, the shell passed %s: %s.",
-			code(cmd.name()), readable.Count(len(args), "word"), list(quoted))
+			code(cmd.name()), readable.Count(len(args), "word"), readable.List(quoted))
 	}
 	isTypo := strings.Contains(cmd.complaint(), "unknown ")
 	if !isTypo || strings.Contains(cmd.By.Command, "$") { // a typo depends on nothing

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/internal/readable"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/event"
 )
@@ -30,7 +31,7 @@ func (s *survey) expiredLease() (all []cause) {
 		}
 		all = append(all, cause{
 			lesson: onLeases, evidence: evidence{at: e.T},
-			clause: fmt.Sprintf("At %s, the lease %s expired %s", clock(e.T), code(e.Text), effect),
+			clause: fmt.Sprintf("At %s, the lease %s expired %s", readable.Clock(e.T), code(e.Text), effect),
 		})
 	}
 	return all
@@ -104,7 +105,7 @@ func (s *survey) falseComparison() []cause {
 	}
 	return []cause{{
 		lesson: onComparisons, evidence: evidence{what: "terminal", at: txn.ended},
-		lead:   fmt.Sprintf("At %s, a transaction ran its failure branch, because a comparison was false.", clock(txn.ended)),
+		lead:   fmt.Sprintf("At %s, a transaction ran its failure branch, because a comparison was false.", readable.Clock(txn.ended)),
 		clause: "Now " + strings.Join(facts, "; "),
 	}}
 }
@@ -152,7 +153,7 @@ func (s *survey) heldLock() []cause {
 	})
 	return []cause{{
 		lesson: onLocks, evidence: evidence{member: e.Member, at: e.T},
-		lead:   fmt.Sprintf("At %s, a client began to wait for the lock or election %s.", clock(e.T), code(name)),
+		lead:   fmt.Sprintf("At %s, a client began to wait for the lock or election %s.", readable.Clock(e.T), code(name)),
 		clause: "The key " + code(string(holder.Key)) + " holds it until that key is deleted or its lease ends",
 	}}
 }

@@ -8,6 +8,7 @@ import (
 	"math/big"
 	"strings"
 
+	"quorumlab/server/workshop"
 	"quorumlab/server/workshop/postgres"
 	"quorumlab/server/workshop/store/sqldb"
 )
@@ -75,7 +76,7 @@ func (t *dataTable) read(ctx context.Context, tx *sql.Tx, do func(row []any, byt
 				row[i] = []byte(text)
 			default:
 				text = postgres.Text(text)
-				row[i], result.Repaired = text, result.Repaired+sqldb.Bit(text != value)
+				row[i], result.Repaired = text, result.Repaired+workshop.Bit(text != value)
 			}
 			encoded = fmt.Appendf(encoded, "%d:%s", len(text), text)
 		}

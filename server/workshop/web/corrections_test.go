@@ -47,7 +47,7 @@ func judgeWithBonus(unstable func(command string) bool) grading.Judge {
 		experience := workshop.Experience{EndMicros: time.Hour.Microseconds()}
 		for _, command := range workshop.CommandsIn(rec) {
 			experience.Commands = append(experience.Commands, &workshop.ExperiencedCommand{
-				Text: command.Text, ExitMicros: 1, Status: handler.Bit(bonus != 0 && unstable(command.Text)),
+				Text: command.Text, ExitMicros: 1, Status: workshop.Bit(bonus != 0 && unstable(command.Text)),
 			})
 		}
 		points := min(max(len(experience.Commands)+bonus, 0), FullMarks)
@@ -117,7 +117,7 @@ func TestARegradeIsPreviewedConfirmedAndUndone(t *testing.T) {
 	c := certifyingCourse(t, "partial=1")
 	replays := 0
 	c.Judge = func(ctx context.Context, client string, e *workshop.Edition, decode DecodeFunc) (any, error) {
-		replays += handler.Bit(strings.HasPrefix(client, grading.RegradePrefix))
+		replays += workshop.Bit(strings.HasPrefix(client, grading.RegradePrefix))
 		return bonusJudge(ctx, client, e, decode)
 	}
 	ana, ben, cy := c.NewClient().Join("Ana"), c.NewClient().Join("Ben"), c.NewClient().Join("Cy")
@@ -230,7 +230,7 @@ func TestALineThatWaitedForThePromptWaitsInARegradeToo(t *testing.T) {
 		if err != nil {
 			return nil, err
 		}
-		prompt := first + 2*handler.Bit(rec.Exercise.SHA256 != original)
+		prompt := first + 2*workshop.Bit(rec.Exercise.SHA256 != original)
 		heard := *rec
 		heard.Inputs = slices.DeleteFunc(slices.Clone(rec.Inputs), func(in recording.Input) bool { return in.Tick < prompt })
 		answer, err := bonusJudge(ctx, client, e, func() (*recording.Recording, error) { return &heard, nil })
@@ -284,7 +284,7 @@ func TestARegradeFindsScriptsThatAWrongCheckRejected(t *testing.T) {
 		}
 	})
 	tries := func(_ context.Context, _ string, e *workshop.Edition, script string, _ uint64) (*grading.ScriptVerdict, error) {
-		points := handler.Bit(script == "right") * (1 + 4*strings.Count(string(e.Variants[0].Spec), "99"))
+		points := workshop.Bit(script == "right") * (1 + 4*strings.Count(string(e.Variants[0].Spec), "99"))
 		return &grading.ScriptVerdict{Points: points, Of: FullMarks, Holds: points, Seeds: FullMarks, Why: "no leader"}, nil
 	}
 	c.Judging = grading.NewJudging(c.Store, nil, tries, Discard)
@@ -390,7 +390,7 @@ func poolExam(t *testing.T) (c *Course, drew [2]*Client, fixed, pool string) {
 	for n := 0; drew[0] == nil || drew[1] == nil; n++ {
 		b := c.NewClient().Join(fmt.Sprint("Learner ", n))
 		b.Do(200, examRoute, "{}")
-		task := handler.Bit(strings.Contains(b.Do(200, "GET /api/v1/class/exercises/"+pool, ""), "BBB"))
+		task := workshop.Bit(strings.Contains(b.Do(200, "GET /api/v1/class/exercises/"+pool, ""), "BBB"))
 		if drew[task] != nil {
 			c.Staff("/people/"+b.Learner+"/delete", "")
 			continue

@@ -131,7 +131,7 @@ func (s *Store) Apply(ctx context.Context, w *workshop.Workshop, id string, mayL
 		}
 		mayLower = mayLower && c.CanLower()
 		_, err := tx.Exec("UPDATE corrections SET applied = ?, may_lower = ?, instructor = ? WHERE id = ?",
-			s.db.Micros(), sqldb.Bit(mayLower), w.Actor(), id)
+			s.db.Micros(), workshop.Bit(mayLower), w.Actor(), id)
 		what := "Corrected " + task + ". " + c.Describe()
 		if mayLower {
 			what += ", which may lower grades"

@@ -64,7 +64,7 @@ func (s *Store) Complete(ctx context.Context, c *Claim, r workshop.Regrade) erro
 	return s.db.Transact(ctx, sqldb.LockLearner(c.Run.Learner), func(tx *sql.Tx) error {
 		_, err := tx.Exec(`UPDATE regrades SET state = ?, passed = ?, points = ?, most = ?, verdict = ?, why = ?
 			WHERE submission = ? AND correction = ? AND state = 'waiting'`,
-			string(r.State), sqldb.Bit(r.Passed), r.Points, r.Most, sqldb.StorableText(r.Verdict), sqldb.StorableText(r.Why),
+			string(r.State), workshop.Bit(r.Passed), r.Points, r.Most, sqldb.StorableText(r.Verdict), sqldb.StorableText(r.Why),
 			c.Run.ID, c.Correction)
 		if err != nil {
 			return err

@@ -36,7 +36,7 @@ func (s *Store) SetReadmitted(ctx context.Context, w *workshop.Workshop, id stri
 		if l.Left.IsZero() {
 			return "", workshop.Invalid("%s has not left an LMS course", l.Name)
 		}
-		_, err := tx.Exec("UPDATE learners SET readmitted = ?2 WHERE id IN "+sqldb.PersonEntries, l.ID, sqldb.Bit(allowed))
+		_, err := tx.Exec("UPDATE learners SET readmitted = ?2 WHERE id IN "+sqldb.PersonEntries, l.ID, workshop.Bit(allowed))
 		return map[bool]string{true: "Restored", false: "Ended"}[allowed] + " the access of " + l.Name, err
 	})
 }

@@ -77,7 +77,7 @@ func (s *Store) DecideRun(
 		}
 		// Later work may not have been graded while this run could still count. A decision can change a sealed task's run.
 		_, err = tx.Exec("UPDATE works SET grade_at = ?3 WHERE inputs > 1 AND exercise = ?2 AND (typed > ?4 OR ?5 = 1) "+
-			"AND learner IN "+sqldb.PersonEntries, l.ID, e.ID, s.db.Micros(), sqldb.MicrosOf(run.Sent), sqldb.Bit(e.Pool != nil))
+			"AND learner IN "+sqldb.PersonEntries, l.ID, e.ID, s.db.Micros(), sqldb.MicrosOf(run.Sent), workshop.Bit(e.Pool != nil))
 		return fmt.Sprintf("%s, %s. The run of %s is %s", l.Name, e.Title, workshop.FormatDate(run.Sent),
 			workshop.DecisionTexts[decision]), err
 	})

@@ -72,7 +72,7 @@ func saveColumn(tx *sql.Tx, c *Course, known []*GradeColumn, column GradeColumn)
 	}
 	_, err := tx.Exec(`INSERT INTO lti_columns (id, course, item, link, url, gone) VALUES (?1, ?2, ?3, ?4, ?5, ?6)
 		ON CONFLICT (id) DO UPDATE SET item = ?3, link = ?4, url = ?5, gone = ?6`,
-		column.ID, c.ID, column.Item, column.Link, column.URL, sqldb.Bit(column.Gone))
+		column.ID, c.ID, column.Item, column.Link, column.URL, workshop.Bit(column.Gone))
 	if err != nil {
 		return err
 	}

@@ -170,7 +170,7 @@ func (s *Store) RecordLaunch(ctx context.Context, c *Course, l *lti.Launch) (per
 			line_items_scope = coalesce(nullif(?6, ''), line_items_scope),
 			sync_at = CASE WHEN sync_at = 0 OR ?7 = 1 THEN ?3 ELSE sync_at END WHERE id = ?1`,
 			c.ID, courseTitle(l), s.db.Micros(), l.RosterURL(), l.Grades.LineItems, l.LineItemsScope(),
-			sqldb.Bit(max(m.Role, before.Role) > workshop.CourseLearner))
+			workshop.Bit(max(m.Role, before.Role) > workshop.CourseLearner))
 		if err != nil {
 			return err
 		} else if err := s.recordColumn(ctx, tx, c, l); err != nil {

@@ -23,7 +23,7 @@ func (s *Store) AddLinkedItems(ctx context.Context, w *workshop.Workshop, add Li
 		had, err := sqldb.SelectAll(ctx, tx, func(it *workshop.Item) []any { return []any{&it.Kind, &it.ID} },
 			`SELECT kind, exercise FROM tasks WHERE workshop = ?1 AND removed * ?2 = 0
 			UNION ALL SELECT 'lesson', lesson FROM readings WHERE workshop = ?1 AND removed * ?2 = 0
-			UNION ALL SELECT 'exam', '' FROM workshops WHERE id = ?1 AND exam_undated = 1`, w.ID, sqldb.Bit(add.Restore))
+			UNION ALL SELECT 'exam', '' FROM workshops WHERE id = ?1 AND exam_undated = 1`, w.ID, workshop.Bit(add.Restore))
 		items := slices.DeleteFunc(slices.Clone(add.Items), func(it *workshop.Item) bool {
 			return slices.ContainsFunc(had, func(other *workshop.Item) bool { return other.Unit() == it.Unit() })
 		})

@@ -90,7 +90,7 @@ func (s *Store) SyncRoster(ctx context.Context, c *Course, members []lti.Member,
 				return err
 			}
 		}
-		if _, err := tx.Exec("UPDATE lti_courses SET new_term = ? WHERE id = ?", sqldb.Bit(plan.NewTerm), c.ID); err != nil {
+		if _, err := tx.Exec("UPDATE lti_courses SET new_term = ? WHERE id = ?", workshop.Bit(plan.NewTerm), c.ID); err != nil {
 			return err
 		}
 		if plan.NewTerm && !facts.NewTerm {
@@ -122,13 +122,13 @@ func (u *rosterUpdate) apply(change workshop.EnrollmentChange) (l *workshop.Lear
 			VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11) ON CONFLICT (course, subject) DO UPDATE SET
 			role = ?3, learner = ?4, stale = (lti_members.stale + 1) * ?5, expires = ?6, listed = ?7, launched = ?8,
 			launch_role = ?9, test_user = ?10, sections = ?11`,
-			u.course.ID, e.Subject, int(e.Role), e.Entry, sqldb.Bit(l != nil), sqldb.MicrosOf(e.Until), int(e.Listed),
-			sqldb.MicrosOf(e.Launched), int(e.LaunchRole), sqldb.Bit(e.Test), e.Sections)
+			u.course.ID, e.Subject, int(e.Role), e.Entry, workshop.Bit(l != nil), sqldb.MicrosOf(e.Until), int(e.Listed),
+			sqldb.MicrosOf(e.Launched), int(e.LaunchRole), workshop.Bit(e.Test), e.Sections)
 	}
 	// A learner's scores pause while they are away, and are all checked and sent when they return.
 	if err == nil && (previous == "") != (l == nil) {
 		_, err = u.tx.Exec("UPDATE lti_scores SET state = 'held' WHERE course = ? AND subject = ? AND (state <> 'sent' OR ? = 1)",
-			u.course.ID, e.Subject, sqldb.Bit(l != nil))
+			u.course.ID, e.Subject, workshop.Bit(l != nil))
 	}
 	if err == nil && previous != "" && l == nil {
 		err = u.depart(previous, e.Role)
@@ -164,7 +164,7 @@ func (u *rosterUpdate) admitLearner(who workshop.Identity, test bool) (*workshop
 	}
 	if err == nil && (profile.Email != "" || test != l.Test) {
 		_, err = u.tx.Exec("UPDATE learners SET email = coalesce(nullif(?, ''), email), test_user = ? WHERE id = ?",
-			profile.Email, sqldb.Bit(test), l.EntryID())
+			profile.Email, workshop.Bit(test), l.EntryID())
 		l.Test = test
 	}
 	if err != nil || l.Left.IsZero() && l.Deleted.IsZero() {
@@ -175,7 +175,7 @@ func (u *rosterUpdate) admitLearner(who workshop.Identity, test bool) (*workshop
 	if err == nil {
 		l, err = records.LoadPerson(u.ctx, u.tx, l.EntryID())
 	}
-	u.returned += sqldb.Bit(err == nil && l.Access() == nil)
+	u.returned += workshop.Bit(err == nil && l.Access() == nil)
 	return l, err
 }
 

@@ -67,7 +67,7 @@ func (s *Store) RefreshScores(ctx context.Context, c *Course, w *workshop.Worksh
 	everyone := c.Revision != w.Revision || c.resend > 0
 	members, err := sqldb.SelectAll(ctx, s.db.Read, func(m *staleMember) []any { return []any{&m.subject, &m.learner, &m.stale} },
 		"SELECT subject, learner, stale FROM lti_members WHERE course = ? AND learner <> '' AND (stale > 0 OR ? = 1)",
-		c.ID, sqldb.Bit(everyone))
+		c.ID, workshop.Bit(everyone))
 	if err != nil || len(members) == 0 && !everyone {
 		return err
 	}
@@ -189,7 +189,7 @@ func (s *Store) RetryCourse(ctx context.Context, c *Course, all bool) error {
 			return err
 		}
 		_, err := tx.Exec("UPDATE lti_courses SET sync_at = ?, retry_at = 0, failures = 0, resend = resend + ? WHERE id = ?",
-			s.db.Micros(), sqldb.Bit(all), c.ID)
+			s.db.Micros(), workshop.Bit(all), c.ID)
 		return err
 	})
 }

@@ -19,7 +19,7 @@ const regrouping = `FROM lti_members WHERE course = ?1 AND learner <> '' AND sec
 func (s *Store) SetMakesGroups(ctx context.Context, w *workshop.Workshop, c *Course, on bool) error {
 	what := map[bool]string{true: "Groups follow", false: "Groups no longer follow"}[on] + " the sections of " + c.Title
 	return s.records.ChangeByStaff(ctx, w.ID, func(tx *sql.Tx) error {
-		if _, err := tx.Exec("UPDATE lti_courses SET makes_groups = ? WHERE id = ?", sqldb.Bit(on), c.ID); err != nil {
+		if _, err := tx.Exec("UPDATE lti_courses SET makes_groups = ? WHERE id = ?", workshop.Bit(on), c.ID); err != nil {
 			return err
 		}
 		if err := s.records.RecordChange(tx, w, what); err != nil {

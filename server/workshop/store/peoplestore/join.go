@@ -105,7 +105,7 @@ func (s *Store) admit(tx *sql.Tx, l *workshop.Learner) (word string, err error) 
 	_, err = tx.Exec(`INSERT INTO learners
 		(id, workshop, name, name_key, hash, key, email, lms, until, trial, merged, joined, seen, group_name)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, ?, '', ?, ?, ?)`,
-		l.ID, l.Workshop, l.Name, personname.Key(l.Name), hash, l.Key, l.Email, l.LMS, sqldb.Bit(l.Trial),
+		l.ID, l.Workshop, l.Name, personname.Key(l.Name), hash, l.Key, l.Email, l.LMS, workshop.Bit(l.Trial),
 		sqldb.MicrosOf(l.Joined), sqldb.MicrosOf(l.Seen), l.Group)
 	return word, err
 }

@@ -110,7 +110,7 @@ func (s *Store) CopyRosterEntry(
 	_, err := tx.Exec(`UPDATE learners SET until = ?, extra_minutes = ?, extra_attempts = ?, erased_attempts = ?,
 		left_course = ?, test_user = ?, not_same_as = ?,
 		typed_name = (SELECT CASE WHEN typed_name = name THEN name ELSE '' END FROM learners WHERE id = ?) WHERE id = ?`,
-		sqldb.MicrosOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, sqldb.MicrosOf(l.Left), sqldb.Bit(l.Test), l.NotSameAs,
+		sqldb.MicrosOf(l.Until), l.ExtraMinutes, l.ExtraAttempts, erasedAttempts, sqldb.MicrosOf(l.Left), workshop.Bit(l.Test), l.NotSameAs,
 		cmp.Or(l.RosterEntry, l.ID), fresh.ID)
 	for section, until := range extensions {
 		if err == nil {

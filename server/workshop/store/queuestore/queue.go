@@ -89,7 +89,7 @@ func (s *Store) RecordResult(ctx context.Context, one *workshop.Submission) (rec
 	err = s.db.Transact(ctx, sqldb.LockLearner(one.Learner), func(tx *sql.Tx) (err error) {
 		recorded, err = updateRun(tx, one, "state = 'waiting'",
 			"state = ?, passed = ?, points = ?, most = ?, verdict = ?, debriefed = ?, last_error = ''",
-			one.State, sqldb.Bit(one.Passed), one.Points, one.Most, sqldb.StorableText(one.Verdict), sqldb.Bit(one.Debriefed))
+			one.State, workshop.Bit(one.Passed), one.Points, one.Most, sqldb.StorableText(one.Verdict), workshop.Bit(one.Debriefed))
 		return err
 	})
 	return recorded, err

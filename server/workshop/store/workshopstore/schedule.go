@@ -26,7 +26,7 @@ func (s *Store) CloseNow(ctx context.Context, w *workshop.Workshop) error {
 func (s *Store) OpenNow(ctx context.Context, w *workshop.Workshop) error {
 	return s.ChangeWorkshop(ctx, w, func(tx *sql.Tx) (string, error) {
 		_, err := tx.Exec("UPDATE workshops SET closed = 0, archived = 0, opened_early = ?, reopened = ? WHERE id = ?",
-			sqldb.Bit(s.db.Now().Before(w.Opens)), sqldb.Bit(scoring.Window{Closes: w.Closes}.Closed(s.db.Now())), w.ID)
+			workshop.Bit(s.db.Now().Before(w.Opens)), workshop.Bit(scoring.Window{Closes: w.Closes}.Closed(s.db.Now())), w.ID)
 		return "Opened the workshop", err
 	})
 }

@@ -96,7 +96,7 @@ func (s *Store) switchSealed(tx *sql.Tx, w *workshop.Workshop, sealed bool, exam
 	if err := s.beforeRecomposing(tx, w.ID); err != nil {
 		return workshop.InField("sealed", err)
 	}
-	if _, err := tx.Exec("UPDATE workshops SET sealed = ? WHERE id = ?", sqldb.Bit(sealed), w.ID); err != nil {
+	if _, err := tx.Exec("UPDATE workshops SET sealed = ? WHERE id = ?", workshop.Bit(sealed), w.ID); err != nil {
 		return err
 	}
 	if _, err := tx.Exec("UPDATE tasks SET removed = 1 WHERE workshop = ? AND kind = 'exam' AND removed = 0", w.ID); err != nil {

@@ -31,7 +31,7 @@ func (s *Store) InsertWorkshop(tx *sql.Tx, w *workshop.Workshop) error {
 		(id, instructor, code, lab, plan, created, weight, exam_weight, title, opens, due, late, closes, hints, solutions,
 		archived, certificate_score, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, '', 0, 0, 0, 0, 0, 0, 0, ?, ?)`,
 		w.ID, w.Instructor, workshop.NewCode(), w.Lab, w.Plan, s.db.Micros(), w.Weight, w.ExamWeight, w.CertificateScore,
-		sqldb.Bit(w.Sealed))
+		workshop.Bit(w.Sealed))
 	if err != nil {
 		return err
 	}
@@ -134,9 +134,9 @@ func writeRules(tx *sql.Tx, workshopID string, r workshop.Rules) error {
 		hint_cost = ?10, solution_cost = ?11, exam_minutes = ?12, exam_attempts = ?13, roster_only = ?14,
 		approve_erasure = ?15, withhold_exam = ?16, sign_in_only = ?17, email_domain = ?18,
 		withhold_solutions = ?19 WHERE id = ?1`,
-		workshopID, sqldb.MicrosOf(r.Opens), sqldb.MicrosOf(r.Closes), sqldb.MicrosOf(r.Due), r.Title, r.Late, sqldb.Bit(r.Hints), sqldb.Bit(r.Solutions),
-		sqldb.Bit(r.PartialCredit), r.HintCost, r.SolutionCost, r.ExamMinutes, r.ExamAttempts, sqldb.Bit(r.RosterOnly),
-		sqldb.Bit(r.ApproveErasure), sqldb.Bit(r.WithholdExam), sqldb.Bit(r.SignInOnly), r.EmailDomain, sqldb.Bit(r.WithholdSolutions))
+		workshopID, sqldb.MicrosOf(r.Opens), sqldb.MicrosOf(r.Closes), sqldb.MicrosOf(r.Due), r.Title, r.Late, workshop.Bit(r.Hints), workshop.Bit(r.Solutions),
+		workshop.Bit(r.PartialCredit), r.HintCost, r.SolutionCost, r.ExamMinutes, r.ExamAttempts, workshop.Bit(r.RosterOnly),
+		workshop.Bit(r.ApproveErasure), workshop.Bit(r.WithholdExam), workshop.Bit(r.SignInOnly), r.EmailDomain, workshop.Bit(r.WithholdSolutions))
 	return err
 }
 

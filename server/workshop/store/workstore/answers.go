@@ -18,7 +18,7 @@ func (s *Store) SaveAnswer(ctx context.Context, learner string, a workshop.Answe
 		}
 		_, err := tx.Exec(`INSERT INTO answers (learner, lesson, question, choice, correct, received)
 			VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
-			learner, a.Lesson, a.Question, a.Choice, sqldb.Bit(a.Right), s.db.Micros())
+			learner, a.Lesson, a.Question, a.Choice, workshop.Bit(a.Right), s.db.Micros())
 		return err
 	})
 }

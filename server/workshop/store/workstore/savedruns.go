@@ -95,7 +95,7 @@ func (s *Store) WorksOf(
 				last[l.ID], begun[l.ID] = map[string]*workshop.Work{}, map[string]int{}
 			}
 			last[l.ID][work.Exercise] = new(work)
-			begun[l.ID][work.Exercise] += sqldb.Bit(work.Inputs > 0)
+			begun[l.ID][work.Exercise] += workshop.Bit(work.Inputs > 0)
 		})
 }
 

@@ -51,14 +51,14 @@ func (s *Store) InsertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 		ID: workshop.NewID(), Learner: run.Learner, Exercise: run.Exercise, State: workshop.StateWaiting,
 	}
 	err := tx.QueryRow(`UPDATE submissions SET unfinished = unfinished * ? WHERE learner = ? AND exercise = ? AND sha256 = ?
-		RETURNING id, state, passed, points, most, verdict`, sqldb.Bit(run.Unfinished), run.Learner, run.Exercise, run.SHA256).
+		RETURNING id, state, passed, points, most, verdict`, workshop.Bit(run.Unfinished), run.Learner, run.Exercise, run.SHA256).
 		Scan(&one.ID, &one.State, &one.Passed, &one.Points, &one.Most, &one.Verdict)
 	if !errors.Is(err, sql.ErrNoRows) {
 		return one, err
 	}
 	err = sqldb.CheckCount(tx, workshop.MaxTries-1, workshop.ErrTries,
 		"SELECT count(*) FROM submissions WHERE learner = ? AND exercise = ? AND unfinished = ?",
-		run.Learner, run.Exercise, sqldb.Bit(run.Unfinished))
+		run.Learner, run.Exercise, workshop.Bit(run.Unfinished))
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (s *Store) InsertSubmission(tx *sql.Tx, run *workshop.Upload, sent int64) (
 	_, err = tx.Exec(`INSERT INTO submissions (id, learner, exercise, sent, sha256, recording, state, deeds, unfinished,
 		attempt, trace, pauses, lab, ready_at, handicap, incident, passed, points, most, verdict)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, '')`,
-		one.ID, run.Learner, run.Exercise, sent, run.SHA256, run.Packed, workshop.StateWaiting, run.Deeds, sqldb.Bit(run.Unfinished),
+		one.ID, run.Learner, run.Exercise, sent, run.SHA256, run.Packed, workshop.StateWaiting, run.Deeds, workshop.Bit(run.Unfinished),
 		run.Attempt, run.Trace, run.Pauses, run.Lab, s.db.Micros(), run.Handicap.Microseconds(), int64(run.Incident))
 	if err == nil {
 		err = s.queue.Enqueue(tx, run.Learner)

@@ -166,7 +166,7 @@ func (s *Store) submitSnapshot(
 		var redundant int
 		err = tx.QueryRow(`SELECT count(*) FROM submissions WHERE learner = ?1 AND exercise = ?2 AND attempt = ?5
 			AND (trace = ?3 OR sent <= ?4 AND passed = 1 AND points = most AND ?6 = 1)`,
-			append(args, run.Attempt, sqldb.Bit(earlierCounts))...).Scan(&redundant)
+			append(args, run.Attempt, workshop.Bit(earlierCounts))...).Scan(&redundant)
 		if err != nil || redundant > 0 {
 			return err
 		}

@@ -84,7 +84,7 @@ func (s *Store) AppendInputsIn(
 		bytes = ?5, typed = ?6, passed = ?7, moved = ?8, steps = ?9, hints = ?10, seen = ?11, grade_at = ?12,
 		revealed = ?13 WHERE id = ?1`,
 		work.ID, news.Ticks, device, have, work.Bytes, sqldb.MicrosOf(work.Typed), news.Passed, sqldb.MicrosOf(work.Moved),
-		news.Steps, news.Hints, sqldb.MicrosOf(now), sqldb.MicrosOf(work.GradeAt), sqldb.Bit(work.Revealed))
+		news.Steps, news.Hints, sqldb.MicrosOf(now), sqldb.MicrosOf(work.GradeAt), workshop.Bit(work.Revealed))
 	if err == nil && previous != work.ID && !news.Superseded {
 		_, err = tx.Exec("UPDATE learners SET last_work = ?, revision = revision + 1 WHERE id = ?", work.ID, learner)
 	}
@@ -160,6 +160,6 @@ func (s *Store) beginWork(tx *sql.Tx, work *workshop.Work, attempt string, news 
 	_, err = tx.Exec(`INSERT INTO works (id, learner, exercise, device, begun, attempt, superseded, began,
 		ticks, inputs, bytes, typed, passed, steps, moved, hints, seen)
 		VALUES (?, ?, ?, ?, ?, ?, ?, ?, 0, 0, 0, 0, 0, 0, 0, 0, 0)`, work.ID, work.Learner, work.Exercise, work.Device,
-		string(news.Begun), attempt, sqldb.Bit(news.Superseded), sqldb.MicrosOf(work.Typed))
+		string(news.Begun), attempt, workshop.Bit(news.Superseded), sqldb.MicrosOf(work.Typed))
 	return err
 }

@@ -125,7 +125,7 @@ func Catalog(s *handler.Server, w *workshop.Workshop, form url.Values) []Topic {
 		if index < 0 {
 			index = other
 		}
-		examTasks += handler.Bit(t.Exam)
+		examTasks += workshop.Bit(t.Exam)
 		// Scripts can select single exam tasks.
 		if !t.Exam || slices.Contains(form["task"], t.ID) {
 			add(index, Choice{

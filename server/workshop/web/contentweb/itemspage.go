@@ -62,7 +62,7 @@ func ArrangeItems(c *handler.Call) error {
 		if err := handler.ReadNumbers(form, workshop.NewNumberSetting("position:"+unit, "a position", &position, workshop.MaxItems)); err != nil {
 			return err
 		}
-		position += handler.Bit(form.Get("down") == unit) - handler.Bit(form.Get("up") == unit)
+		position += workshop.Bit(form.Get("down") == unit) - workshop.Bit(form.Get("up") == unit)
 		// A moved unit goes just past the one that has its new position.
 		ranks[unit], sections[unit] = 3*position+cmp.Compare(position, i+1), u.Section
 		if to := form.Get("section:" + unit); form.Has("section:"+unit) && to != u.Section {

@@ -175,10 +175,10 @@ func previewOf(c *handler.Call, one *correction, mayLower bool) (*preview, error
 			if changed || covered || one.RemovesColumn() && one.HasItem(item) {
 				p.Rows = append(p.Rows, previewRow{change, l.ID, lowest, totals})
 			}
-			p.Rise += handler.Bit(after.Points > before.Points)
-			p.Fall += handler.Bit(after.Points < before.Points)
-			p.Protected += handler.Bit(lowest.Points < after.Points)
-			p.Overridden += handler.Bit(after.Reason != "" && after.Calculated != before.Calculated)
+			p.Rise += workshop.Bit(after.Points > before.Points)
+			p.Fall += workshop.Bit(after.Points < before.Points)
+			p.Protected += workshop.Bit(lowest.Points < after.Points)
+			p.Overridden += workshop.Bit(after.Reason != "" && after.Calculated != before.Calculated)
 		}
 	}
 	p.Inherited = p.Fall+p.Protected > 0 && w.Corrections.IncludesProtectedVersion(one.Correction)

@@ -74,9 +74,9 @@ func tracePhrase(one *correction, proposed *workshop.CorrectableTask) (*phraseTr
 	trace := &phraseTrace{Variants: len(proposed.Variants())}
 	for i, v := range proposed.Variants() {
 		if one.Kind == workshop.CorrectText {
-			trace.Changed += handler.Bit(workshop.ReplaceText(v.Task, one.Find, one.Replace) != v.Task)
+			trace.Changed += workshop.Bit(workshop.ReplaceText(v.Task, one.Find, one.Replace) != v.Task)
 		} else {
-			trace.Changed += handler.Bit(v.SHA256 != one.Task.Variants()[i].SHA256)
+			trace.Changed += workshop.Bit(v.SHA256 != one.Task.Variants()[i].SHA256)
 			trace.InText = trace.InText || remainsIn(v.Task)
 		}
 		trace.InSolution = trace.InSolution || remainsIn(v.Solution)

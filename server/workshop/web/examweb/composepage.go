@@ -191,7 +191,7 @@ func ChangeExamTasks(c *handler.Call) error {
 	case remove != "":
 		return removeExamTasks(c, "“"+rows[i].Title+"”", "“"+rows[i].Label()+"”", rows[i].items)
 	}
-	other := min(max(i+handler.Bit(c.FormValue("down") != "")-handler.Bit(c.FormValue("up") != ""), 0), len(rows)-1)
+	other := min(max(i+workshop.Bit(c.FormValue("down") != "")-workshop.Bit(c.FormValue("up") != ""), 0), len(rows)-1)
 	rows[i], rows[other] = rows[other], rows[i]
 	isExam := func(it *workshop.Item) bool { return it.Kind == workshop.ExamItem }
 	at, items := slices.IndexFunc(w.Items, isExam), slices.DeleteFunc(slices.Clone(w.Items), isExam)

@@ -48,9 +48,9 @@ func ShowExam(c *handler.Call) error {
 			state = "ended"
 		}
 		counts[state]++
-		counts["silent"] += handler.Bit(row.Silent > 0)
-		counts["cut"] += handler.Bit(isCutShort(w, now, candidate))
-		counts["late"] += handler.Bit(!clock.LateAfter.IsZero())
+		counts["silent"] += workshop.Bit(row.Silent > 0)
+		counts["cut"] += workshop.Bit(isCutShort(w, now, candidate))
+		counts["late"] += workshop.Bit(!clock.LateAfter.IsZero())
 		if row.Matches(c.QueryParam("q")) && (show == "" || show == state || show == "silent" && row.Silent > 0) {
 			rows = append(rows, row)
 		}
@@ -121,7 +121,7 @@ func endedAttempts(c *handler.Call, act workshop.ExamAction) (ended endedCount, 
 	inProgress := false
 	for _, one := range all {
 		if act.Includes(one.Learner) {
-			ended.count, inProgress = ended.count+handler.Bit(one.Clock.State == "ended"), inProgress || one.Clock.InProgress()
+			ended.count, inProgress = ended.count+workshop.Bit(one.Clock.State == "ended"), inProgress || one.Clock.InProgress()
 		}
 	}
 	ended.only = ended.count > 0 && !inProgress
@@ -137,7 +137,7 @@ func lostTime(c *handler.Call, act workshop.ExamAction) (string, error) {
 	losing := 0
 	for _, one := range all {
 		applies := act.Includes(one.Learner) && (one.Clock.State == "paused") == (act.Kind == workshop.ResumeExam)
-		losing += handler.Bit(applies && (!one.Clock.LateAfter.IsZero() || isCutShort(c.Workshop, c.Store.Now(), one)))
+		losing += workshop.Bit(applies && (!one.Clock.LateAfter.IsZero() || isCutShort(c.Workshop, c.Store.Now(), one)))
 	}
 	return handler.Unless(losing == 0, "A pause costs time in "+readable.Count(losing, "attempt")+", because the due or "+
 		"closing date comes first. To give it back, change the exam's dates or give an extension before you resume."), err

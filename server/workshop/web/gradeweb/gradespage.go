@@ -49,7 +49,7 @@ func ShowGrades(c *handler.Call) error {
 	pending := 0
 	for _, row := range book.Rows {
 		for _, cell := range row.Cells {
-			pending += handler.Bit(cell.Pending || cell.Waiting > 0 && !cell.Failed)
+			pending += workshop.Bit(cell.Pending || cell.Waiting > 0 && !cell.Failed)
 		}
 	}
 	var columns []int

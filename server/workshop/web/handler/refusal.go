@@ -75,7 +75,7 @@ func (r refusal) findForm(content *html.Node) (best *html.Node) {
 		for _, n := range elements(form, atom.Input, atom.Button) {
 			fits = fits || posted(attribute(n, "formaction"))
 			if name := attribute(n, "name"); attribute(n, "type") == "hidden" && name != "ask" {
-				differences += Bit(!slices.Contains(r.values[name], attribute(n, "value")))
+				differences += workshop.Bit(!slices.Contains(r.values[name], attribute(n, "value")))
 			}
 		}
 		if fits && attribute(form, "method") == "post" && (best == nil || differences < fewest) {

@@ -84,9 +84,9 @@ func ShowLMS(c *handler.Call) error {
 		for _, g := range columns {
 			column := columnView{Title: book.TitleOf(g.Item), Note: columnNote(book, course, g)}
 			for _, o := range byColumn[g.ID] {
-				column.Sent += handler.Bit(o.State == workshop.DeliverySent)
-				column.Waiting += handler.Bit(o.State == workshop.DeliveryWaiting)
-				column.Failed += handler.Bit(o.State == workshop.DeliveryFailed)
+				column.Sent += workshop.Bit(o.State == workshop.DeliverySent)
+				column.Waiting += workshop.Bit(o.State == workshop.DeliveryWaiting)
+				column.Failed += workshop.Bit(o.State == workshop.DeliveryFailed)
 				if l := owners[o.Learner]; l != nil && l.Matches(c.QueryParam("q")) {
 					scores = append(scores, scoreView{o, l.EntryByID(o.Learner).Name, column.Title, !l.Left.IsZero(), course})
 				}
