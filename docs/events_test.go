@@ -7,24 +7,19 @@ import (
 	"testing"
 )
 
-// The TypeScript declarations list the fields of each type. static/test/event.test.ts compares them with the lab.
-func TestReferenceListsEveryInputAndEvent(t *testing.T) {
-	for _, test := range []struct{ section, source, declaration, field string }{
-		{"Inputs", "static/src/core/recording.ts", `\| \{ readonly type: "(\w+)"(.*)`, `readonly (\w+)`},
-		{"Events", "static/src/core/event.ts", `(?s)extends Base<"(\w+)">(, [^\n]*\{\}| \{.*?\n\})`, `\n  readonly (\w+)`},
-	} {
-		_, section, _ := strings.Cut(read(t, repository, "docs/reference/events.md"), "\n## "+test.section+"\n")
-		section, _, _ = strings.Cut(section, "\n## ")
-		section = strings.ReplaceAll(section, "Those of `why`", "") // its declaration inherits them too
-		documented := fieldsByType(section, "\n\\| `(\\w+)` \\|([^|]*)", `(\w+)`)
-		declared := fieldsByType(read(t, repository, test.source), test.declaration, test.field)
-		if len(declared) == 0 || len(documented) != len(declared) {
-			t.Errorf("%s: events.md has %d types, %s has %d", test.section, len(documented), test.source, len(declared))
-		}
-		for name, want := range declared {
-			if got, ok := documented[name]; !ok || !slices.Equal(got, want) {
-				t.Errorf("%s: events.md needs a row for %s with the fields %v, got %v", test.section, name, want, got)
-			}
+// Inputs are declared in TypeScript. The tables of events need no such test, because they are generated.
+func TestReferenceListsEveryInput(t *testing.T) {
+	const source = "static/src/core/recording.ts"
+	_, section, _ := strings.Cut(read(t, repository, "docs/reference/events.md"), "\n## Inputs\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	documented := fieldsByType(section, "\n\\| `(\\w+)` \\|([^|]*)", `(\w+)`)
+	declared := fieldsByType(read(t, repository, source), `\| \{ readonly type: "(\w+)"(.*)`, `readonly (\w+)`)
+	if len(declared) == 0 || len(documented) != len(declared) {
+		t.Errorf("events.md has %d inputs, %s has %d", len(documented), source, len(declared))
+	}
+	for name, want := range declared {
+		if got, ok := documented[name]; !ok || !slices.Equal(got, want) {
+			t.Errorf("events.md needs a row for %s with the fields %v, got %v", name, want, got)
 		}
 	}
 }

@@ -1,7 +1,7 @@
 package event
 
 import (
-	"encoding/json"
+	"bytes"
 	"reflect"
 	"testing"
 )
@@ -44,34 +44,20 @@ func TestAppendLosesNothing(t *testing.T) {
 	}
 }
 
-// The frequent events leave out the rarely used fields early; none of the
-// fields they do carry may be among those.
-func TestFrequentEvents(t *testing.T) {
-	for _, e := range []Event{
-		{T: 5, Type: Send, ID: 1, From: "m1", To: "m2", Msg: "append", Term: 2, Index: 3, LogTerm: 1, Entries: 4, Commit: 2, Granted: true, OK: true, Bytes: 9, Key: "k", Method: "Put"},
-		{T: 5, Type: Deliver, ID: 1},
-		{T: 5, Type: Resend, ID: 1},
-		{T: 5, Type: Drop, ID: 1, Why: "cut"},
-		{T: 5, Type: Append, Member: "m1", First: 1, Index: 2, Term: 3, Entries: 2},
-		{T: 5, Type: Commit, Member: "m1", Index: 2},
-		{T: 5, Type: Apply, Member: "m1", Index: 2, Rev: 3, Hash: "00ff00ff"},
-		{T: 5, Type: Request, ID: 1, Client: "workstation", Member: "m1", Method: "Put", Key: "a", Value: "b", Serializable: true},
-		{T: 5, Type: Reply, ID: 1, Client: "workstation", Member: "m1", Method: "Put", OK: true, Rev: 2},
-		{T: 5, Type: Reply, ID: 1, Client: "workstation", Member: "m1", Method: "Put", Error: "etcdserver: request timed out", Unknown: true},
-		{T: 5, Type: KV, Index: 4, Term: 2, Rev: 3, Ops: []Op{{Op: "put", Key: "a", Value: "b", Bytes: 1, Create: 2, Mod: 3, Version: 2, Lease: "07"}, {Op: "delete", Key: "b"}}},
-		{T: 5, Type: KV, What: "state", Rev: 1},
-	} {
-		want, _ := json.Marshal(e)
-		var a, b map[string]any
-		if err := json.Unmarshal(want, &a); err != nil {
-			t.Fatal(err)
-		}
-		if err := json.Unmarshal(e.Append(nil), &b); err != nil {
-			t.Fatal(err)
-		}
-		if !reflect.DeepEqual(a, b) {
-			t.Errorf("%s: got %v, want %v", e.Type, b, a)
-		}
+// A frequent event has its own encoders. Both must write every declared field, except those for the lab's observers.
+func TestFrequentEvent(t *testing.T) {
+	var reply ReplyEvent
+	fill(reflect.ValueOf(&reply).Elem())
+	want := reply.Flat()
+	want.T = 5
+	line := want.Append(nil)
+	if direct := reply.Append(nil, want.T); !bytes.Equal(direct, line) {
+		t.Errorf("the encoders differ:\n%s\n%s", direct, line)
+	}
+	want.Port = 0
+	want.Keys = 0
+	if got, err := Decode(line); err != nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v (%v)\nwant %+v", got, err, want)
 	}
 }
 

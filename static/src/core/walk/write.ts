@@ -1,6 +1,6 @@
 /** The steps of a write, from the client's request to its commit or its loss. */
 
-import type { KvEvent } from "../event.ts";
+import type { KVEvent } from "../event.ts";
 import { termAt } from "../state.ts";
 import { only, type Step } from "./step.ts";
 import type { TopicOf } from "./topics.ts";
@@ -128,7 +128,7 @@ function proposalOf(
 ): Proposal | undefined {
   const { term = 0, log } = trace.memberAt(place, leader) ?? {};
   const keys = [request.key, ...(request.ops ?? []).map(({ key }) => key)];
-  const isOurs = ({ ops = [] }: KvEvent) => ops.some(({ key }) => request.end !== undefined || keys.includes(key));
+  const isOurs = ({ ops = [] }: KVEvent) => ops.some(({ key }) => request.end !== undefined || keys.includes(key));
   const proof = reply?.ok
     ? trace.first("kv", place, reply.place, (kv) => kv.rev === reply.rev && isOurs(kv))
     : undefined;
