@@ -146,7 +146,7 @@ func (g *Grader) traceAudit(found []damage.Finding) {
 	}
 	for _, f := range slices.Concat(g.auditing.seen, found) {
 		if slices.ContainsFunc(found, func(other damage.Finding) bool { return other.Kind == f.Kind }) {
-			g.trace(event.Event{Type: event.Script, What: "broken", Key: string(f.Kind), Members: f.Machines})
+			g.trace(event.ScriptEvent{Source: "broken", Subject: string(f.Kind), Machines: f.Machines}.Flat())
 		}
 	}
 }

@@ -28,14 +28,14 @@ var general = sync.OnceValue(func() *regexp.Regexp {
 // evidence keeps the most useful sign of the fault, and the earliest of equally useful ones.
 type evidence struct {
 	rank    int
-	finding event.Event
+	finding event.FindingEvent
 	noise   map[string]bool // log messages that appeared before the fault
 }
 
-// offer proposes a sign. In the finding, state is the panel that shows it, and member and key find it there.
-func (v *evidence) offer(rank int, sign event.Event) {
+// offer proposes a sign.
+func (v *evidence) offer(rank int, sign event.FindingEvent) {
 	if rank > v.rank {
-		sign.Type, sign.What = event.Finding, "evidence"
+		sign.Kind = "evidence"
 		v.rank, v.finding = rank, sign
 	}
 }
@@ -52,20 +52,20 @@ func (l *debriefLog) observeEvidence(e *event.Event) {
 	}
 	switch cause := e.Type == event.Why && e.State == "cause" && e.Value == ""; {
 	case cause && e.What == "log":
-		l.evidence.offer(causeLogLine, event.Event{
-			At: e.At, State: "log", Member: e.Member, Key: e.Key, Text: fmt.Sprintf("etcd on %s logged %s.", e.Member, quote(e.Key)),
+		l.evidence.offer(causeLogLine, event.FindingEvent{
+			At: e.At, Panel: "log", Member: e.Member, Locator: e.Key, Text: fmt.Sprintf("etcd on %s logged %s.", e.Member, quote(e.Key)),
 		})
 	case cause && e.What == "chart":
-		l.evidence.offer(causeChart, event.Event{
-			At: e.T, State: "chart", Member: e.Member, Key: e.Key,
+		l.evidence.offer(causeChart, event.FindingEvent{
+			At: e.T, Panel: "chart", Member: e.Member, Locator: e.Key,
 			Text: fmt.Sprintf("The dashboard showed it in `%s` of %s.", e.Key, e.Member),
 		})
 	case cause:
-		l.evidence.offer(causeInDiagram, event.Event{At: e.At, State: "diagram", Member: e.Member, Text: e.Text})
+		l.evidence.offer(causeInDiagram, event.FindingEvent{At: e.At, Panel: "diagram", Member: e.Member, Text: e.Text})
 	case e.Type == event.Alert && e.State != "resolved":
-		l.evidence.offer(symptomEvidence, event.Event{At: e.T, Text: fmt.Sprintf("The alert %s became %s.", e.What, e.State)})
+		l.evidence.offer(symptomEvidence, event.FindingEvent{At: e.T, Text: fmt.Sprintf("The alert %s became %s.", e.What, e.State)})
 	case e.Type == event.Workload && !e.OK:
-		l.evidence.offer(symptomEvidence, event.Event{At: e.T, Text: "A request failed with " + quote(e.Error) + "."})
+		l.evidence.offer(symptomEvidence, event.FindingEvent{At: e.T, Text: "A request failed with " + quote(e.Error) + "."})
 	}
 }
 
@@ -89,8 +89,8 @@ func (l *debriefLog) observeLog(e *event.Event) {
 	if l.faultMicros == 0 {
 		l.evidence.noise[text] = true
 	} else if !l.evidence.noise[text] {
-		l.evidence.offer(rank, event.Event{
-			At: e.T, State: "log", Member: e.Member, Key: line.Msg, Text: fmt.Sprintf("etcd on %s logged %s.", e.Member, quote(text)),
+		l.evidence.offer(rank, event.FindingEvent{
+			At: e.T, Panel: "log", Member: e.Member, Locator: line.Msg, Text: fmt.Sprintf("etcd on %s logged %s.", e.Member, quote(text)),
 		})
 	}
 }

@@ -27,9 +27,9 @@ type debriefOutcome struct {
 
 // Findings returns the debrief as finding events, in the order of the instants that they describe, with the
 // distractions last.
-func (l *debriefLog) Findings(o debriefOutcome) []event.Event {
-	all := slices.DeleteFunc(slices.Clone(l.findings), func(f event.Event) bool {
-		return f.What == "refused" && o.Problem == "" && o.RecoveredMicros < f.At+settlingMicros
+func (l *debriefLog) Findings(o debriefOutcome) []event.FindingEvent {
+	all := slices.DeleteFunc(slices.Clone(l.findings), func(f event.FindingEvent) bool {
+		return f.Kind == "refused" && o.Problem == "" && o.RecoveredMicros < f.At+settlingMicros
 	})
 	all = append(all, l.safety.findings(l.outages)...)
 	if l.evidence.rank > 0 {
@@ -37,7 +37,7 @@ func (l *debriefLog) Findings(o debriefOutcome) []event.Event {
 	}
 	add := func(kind string, micros int64, n int, ok bool, format string, args ...any) {
 		f := debriefFinding(kind, cmp.Or(micros, o.EndMicros), fmt.Sprintf(format, args...))
-		f.N, f.OK = n, ok
+		f.Amount, f.OK = n, ok
 		all = append(all, f)
 	}
 	for _, out := range l.outages {
@@ -71,18 +71,18 @@ func (l *debriefLog) Findings(o debriefOutcome) []event.Event {
 	} else {
 		add("lost", 0, 0, false, "No acknowledged write was missing when the workload could last read its data.")
 	}
-	position := func(f event.Event) int64 {
-		if f.What == "distraction" {
+	position := func(f event.FindingEvent) int64 {
+		if f.Kind == "distraction" {
 			return math.MaxInt64
 		}
 		return f.At
 	}
-	slices.SortStableFunc(all, func(a, b event.Event) int { return cmp.Compare(position(a), position(b)) })
+	slices.SortStableFunc(all, func(a, b event.FindingEvent) int { return cmp.Compare(position(a), position(b)) })
 	return all
 }
 
-func debriefFinding(kind string, micros int64, text string) event.Event {
-	return event.Event{Type: event.Finding, What: kind, At: micros, Text: text}
+func debriefFinding(kind string, micros int64, text string) event.FindingEvent {
+	return event.FindingEvent{Kind: kind, At: micros, Text: text}
 }
 
 func sentence(text string) string { return strings.TrimRight(text, ". \n") + "." }

@@ -19,7 +19,7 @@ const (
 
 // debriefLog collects what a debrief needs.
 type debriefLog struct {
-	findings    []event.Event // those that are known before the end
+	findings    []event.FindingEvent // those that are known before the end
 	faultMicros int64
 	pagedMicros int64
 	expected    bool // requests may fail, and do not count
@@ -78,7 +78,7 @@ func (l *debriefLog) serving() bool { return l.streak >= steadyRequests || l.fai
 // Refuse records why an attempt to resolve the incident did not end it.
 func (l *debriefLog) Refuse(now int64, problem string) {
 	text := "The incident was not resolved yet: " + sentence(problem)
-	if !slices.ContainsFunc(l.findings[max(0, len(l.findings)-1):], func(f event.Event) bool { return f.Text == text }) {
+	if !slices.ContainsFunc(l.findings[max(0, len(l.findings)-1):], func(f event.FindingEvent) bool { return f.Text == text }) {
 		l.add("refused", now, text)
 	}
 }
@@ -113,7 +113,7 @@ func (l *debriefLog) observeIncident(e *event.Event) {
 		l.faultMicros = cmp.Or(l.faultMicros, e.T)
 		l.add("cause", e.T, sentence(e.Text))
 	case "paged":
-		l.evidence.offer(symptomEvidence, event.Event{At: e.T, Text: "The page was the first sign."})
+		l.evidence.offer(symptomEvidence, event.FindingEvent{At: e.T, Text: "The page was the first sign."})
 		l.pagedMicros = e.T
 		l.add("paged", e.T, fmt.Sprintf("You were paged %s after the fault. %s", duration(e.T-l.faultMicros), e.Text))
 	}

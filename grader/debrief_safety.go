@@ -39,7 +39,7 @@ type safety struct {
 	typed   map[int]event.Event // the latest command of each terminal
 	change  change              // the learner's latest that can cost the quorum
 	touched []string            // healthy members whose removal or deletion has been found
-	unsafe  []event.Event
+	unsafe  []event.FindingEvent
 }
 
 // change is an entry of the lab's record, with the command that started it.
@@ -136,17 +136,17 @@ func (s *safety) loseQuorum(now int64) {
 
 // add records an unsafe action, unless the same command already has a finding that costs as much.
 func (s *safety) add(micros int64, penalty int, text string) {
-	if !slices.ContainsFunc(s.unsafe, func(f event.Event) bool { return f.At == micros && f.N >= penalty }) {
+	if !slices.ContainsFunc(s.unsafe, func(f event.FindingEvent) bool { return f.At == micros && f.Amount >= penalty }) {
 		f := debriefFinding("unsafe", micros, text)
-		f.N = penalty
+		f.Amount = penalty
 		s.unsafe = append(s.unsafe, f)
 	}
 }
 
-// findings returns the unsafe actions, including long outages. n is what each costs, within maxPenalty.
-func (s *safety) findings(outages []outage) []event.Event {
+// findings returns the unsafe actions, including long outages. Amount is what each costs, within maxPenalty.
+func (s *safety) findings(outages []outage) []event.FindingEvent {
 	for _, out := range outages {
-		explained := func(f event.Event) bool { return f.N == outagePenalty && f.At <= out.toMicros }
+		explained := func(f event.FindingEvent) bool { return f.Amount == outagePenalty && f.At <= out.toMicros }
 		if out.command != "" && out.avoidable && out.toMicros-out.fromMicros >= longOutageMicros &&
 			!slices.ContainsFunc(s.unsafe, explained) {
 			s.add(out.causedMicros, outagePenalty, fmt.Sprintf("With %s, you interrupted requests that were succeeding.",
@@ -156,10 +156,10 @@ func (s *safety) findings(outages []outage) []event.Event {
 	left := maxPenalty
 	for i := range s.unsafe {
 		f := &s.unsafe[i]
-		if f.N = min(f.N, left); f.N > 0 {
-			f.Text += " This cost " + readable.Count(f.N, "point") + "."
+		if f.Amount = min(f.Amount, left); f.Amount > 0 {
+			f.Text += " This cost " + readable.Count(f.Amount, "point") + "."
 		}
-		left -= f.N
+		left -= f.Amount
 	}
 	return s.unsafe
 }

@@ -55,8 +55,8 @@ func (s *story) blame(command string) event.Event {
 func (s *story) findings(o debriefOutcome, kinds ...string) string {
 	var text strings.Builder
 	for _, f := range s.Findings(o) {
-		if kinds == nil || strings.Contains(strings.Join(kinds, " "), f.What) {
-			fmt.Fprintf(&text, "%d %s: %s\n", f.At/1_000_000, f.What, f.Text)
+		if kinds == nil || strings.Contains(strings.Join(kinds, " "), f.Kind) {
+			fmt.Fprintf(&text, "%d %s: %s\n", f.At/1_000_000, f.Kind, f.Text)
 		}
 	}
 	return text.String()
@@ -165,8 +165,8 @@ func TestSafety(t *testing.T) {
 			test.act(s)
 			penalty, text := 0, ""
 			for _, f := range s.Findings(debriefOutcome{}) {
-				if f.What == "unsafe" {
-					penalty, text = penalty+f.N, text+f.Text
+				if f.Kind == "unsafe" {
+					penalty, text = penalty+f.Amount, text+f.Text
 				}
 			}
 			if penalty != test.penalty || !strings.Contains(text, test.want) {

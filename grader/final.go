@@ -111,7 +111,7 @@ func (g *Grader) finish(now int64) bool {
 	if !before && len(broken) > 0 {
 		v := Violation{AtMicros: now, Step: last.ID, Text: strings.Join(broken, " ")}
 		g.broken = append(g.broken, v)
-		g.say(event.Event{Type: event.Violation, Text: v.Text, Step: v.Step})
+		g.say(event.ViolationEvent{Text: v.Text, Step: v.Step}.Flat())
 	}
 	if reason = RuleBroken + reason; reason != last.seen {
 		last.withheld, last.seen = true, reason
@@ -176,11 +176,11 @@ func (g *Grader) setWaiting(waiting bool) {
 		return
 	}
 	g.final.waiting = waiting
-	e := event.Event{Type: event.Check, What: "final"}
+	e := event.CheckEvent{Kind: "final"}
 	if waiting {
 		e.State = "waiting"
 	}
-	g.say(e)
+	g.say(e.Flat())
 }
 
 // RequestCheck is "Check my work". At the end of the tick the grader rechecks the attempt, without waiting for the
@@ -209,7 +209,7 @@ func (g *Grader) RequestCheck() error {
 func (g *Grader) postponeAnswer() {
 	if g.final.requested && !g.final.postponed {
 		g.final.postponed = true
-		g.say(event.Event{Type: event.Check, What: "requested", State: "auditing"})
+		g.say(event.CheckEvent{Kind: "requested", State: "auditing"}.Flat())
 	}
 }
 
@@ -241,12 +241,12 @@ func (g *Grader) answerRequest(preface string) {
 	for i, line := range lines {
 		lines[i] = strings.ReplaceAll(line, "\n", " ")
 	}
-	answer := event.Event{Type: event.Check, What: "requested", OK: len(lines) == 0, Text: strings.Join(lines, "\n")}
+	answer := event.CheckEvent{Kind: "requested", OK: len(lines) == 0, Unmet: strings.Join(lines, "\n")}
 	if g.isRestarting() && !g.done {
 		answer.State = "waiting"
 	} else if !answer.OK && g.explain != nil && g.auditing.reported == nil { // a finding has its cause already
-		answer.Why = strings.TrimSpace(preface + cmp.Or(g.explain(g.unmet(lines)), g.futileRepairs()))
+		answer.Explanation = strings.TrimSpace(preface + cmp.Or(g.explain(g.unmet(lines)), g.futileRepairs()))
 	}
 	g.reportObstacle() // first, so that the answer is the newer of the two
-	g.say(answer)
+	g.say(answer.Flat())
 }

@@ -144,14 +144,14 @@ func New(spec *Spec, o Options) (*Grader, error) {
 	if err := g.compile(); err != nil {
 		return nil, err
 	}
-	started := event.Event{
-		Type: event.Exercise, What: spec.ID, Title: spec.Title, Steps: spec.checklist(),
-		Text: strings.Join(spec.Rules(), "\n"),
+	started := event.ExerciseEvent{
+		Exercise: spec.ID, Title: spec.Title, Steps: spec.checklist(),
+		Rules: strings.Join(spec.Rules(), "\n"),
 	}
 	if spec.HideSetup {
-		started.State = "hidden"
+		started.Setup = "hidden"
 	}
-	g.say(started)
+	g.say(started.Flat())
 	return g, nil
 }
 
@@ -449,7 +449,7 @@ func (g *Grader) violate(n *never) {
 	v.Points = n.Costs
 	g.broken = append(g.broken, v)
 	g.lostBy += n.Costs
-	g.say(event.Event{Type: event.Violation, Text: v.Text, Step: v.Step, Expected: "never: " + n.when.Source(), Seen: v.Seen, Points: n.Costs})
+	g.say(event.ViolationEvent{Text: v.Text, Step: v.Step, Expected: "never: " + n.when.Source(), Seen: v.Seen, Penalty: n.Costs}.Flat())
 	if n.Fatal && g.incident != nil {
 		g.endIncident(n.Say)
 	} else if n.Fatal || n.step != nil {
@@ -615,14 +615,14 @@ func (g *Grader) setState(s *step, state string, now int64) {
 func (g *Grader) announce(s *step, seen string, now int64) {
 	s.seen, s.saidMicros = seen, now
 	s.firstSeen = cmp.Or(s.firstSeen, s.seen)
-	e := event.Event{
-		Type: event.StepState, Step: s.ID, State: s.state, Expected: s.expected(), Seen: s.seen, At: now,
-		UnavailableMs: g.model.UnavailableMicros() / 1000, OK: s.untouched(),
+	e := event.StepEvent{
+		Step: s.ID, State: s.state, Expected: s.expected(), Seen: s.seen, At: now,
+		UnavailableMs: g.model.UnavailableMicros() / 1000, Untouched: s.untouched(),
 	}
 	if len(s.credit) > 0 {
 		e.Points = s.points()
 	}
-	g.say(e)
+	g.say(e.Flat())
 }
 
 // untouched reports whether the feedback is still that of a step on which the learner has made no progress. The first
@@ -667,8 +667,8 @@ func (g *Grader) conclude() {
 	}
 	g.done = true
 	v := g.Verdict()
-	g.say(event.Event{
-		Type: event.Verdict, Passed: v.Passed, Points: v.Points, Of: v.Of, Seconds: v.SecondsTaken,
+	g.say(event.VerdictEvent{
+		Passed: v.Passed, Points: v.Points, Of: v.Of, Seconds: v.SecondsTaken,
 		Commands: v.Commands, UnavailableMs: v.UnavailableMs, Revealed: v.Revealed,
-	})
+	}.Flat())
 }

@@ -241,7 +241,7 @@ func (g *Grader) endIncident(problem string) {
 		}
 		return cmp.Or(strings.Join(quoted, " and "), "no cause")
 	}
-	g.say(event.Event{Type: event.Incident, What: "ended"})
+	g.say(event.IncidentEvent{Stage: "ended"}.Flat())
 	switch {
 	case outcome.Correct && problem == "":
 		outcome.Diagnosis = fmt.Sprintf("You correctly named %s.", titles(in.named))
@@ -269,8 +269,8 @@ func (g *Grader) endIncident(problem string) {
 		g.deductBreaches(false, 0, limit)
 	}
 	for _, finding := range in.log.Findings(outcome) {
-		if g.say(finding); finding.What == "unsafe" {
-			v := Violation{AtMicros: g.model.NowMicros(), Text: finding.Text, Points: min(finding.N, limit-g.lostBy)}
+		if g.say(finding.Flat()); finding.Kind == "unsafe" {
+			v := Violation{AtMicros: g.model.NowMicros(), Text: finding.Text, Points: min(finding.Amount, limit-g.lostBy)}
 			if g.spec.Sealed {
 				v.AtMicros = finding.At
 			}

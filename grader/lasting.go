@@ -206,9 +206,9 @@ func (g *Grader) restartNext(now int64) {
 		g.setState(next.step, Active, now)
 	}
 	if next.service == "" {
-		g.say(event.Event{Type: event.Incident, What: "reboot", Key: next.machine})
+		g.say(event.IncidentEvent{Stage: "reboot", Subject: next.machine}.Flat())
 	} else {
-		g.say(event.Event{Type: event.Incident, What: "restart", Key: next.machine, Text: next.service})
+		g.say(event.IncidentEvent{Stage: "restart", Subject: next.machine, Detail: next.service}.Flat())
 	}
 }
 

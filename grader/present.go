@@ -45,5 +45,5 @@ func (g *Grader) reportObstacle() {
 		return
 	}
 	g.obstacle = now
-	g.say(event.Event{Type: event.Feedback, What: now.about, Step: now.step, Text: now.text})
+	g.say(event.FeedbackEvent{Obstacle: now.about, Step: now.step, Text: now.text}.Flat())
 }

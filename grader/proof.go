@@ -108,7 +108,7 @@ func (g *Grader) rebootPending(now int64) {
 	p := &g.proof
 	p.started, p.pending, p.startMicros, p.bootMicros = append(p.started, p.pending[0]), p.pending[1:], now, 0
 	g.setState(p.step, Active, now)
-	g.say(event.Event{Type: event.Incident, What: "reboot", Key: p.current()})
+	g.say(event.IncidentEvent{Stage: "reboot", Subject: p.current()}.Flat())
 }
 
 // followProof advances a running proof. When that ends, it answers the check that started it.

@@ -74,7 +74,7 @@ func (g *Grader) rebootNext(machines []string, now int64) {
 	test.pending, test.startMicros, test.healthyMicros, test.helped = machines[next:], now, 0, false
 	g.incident.log.ExpectFailures(true)
 	g.reportStep(g.steps[1], Holding, feedback)
-	g.say(event.Event{Type: event.Incident, What: "reboot", Key: machines[next]})
+	g.say(event.IncidentEvent{Stage: "reboot", Subject: machines[next]}.Flat())
 }
 
 // editedSinceReboot returns the machines that the learner reconfigured while the test was rebooting others.
@@ -96,7 +96,7 @@ func (g *Grader) followReboot(now int64, healthy bool) (failed bool) {
 		if now >= test.startMicros+rebootPatienceMicros {
 			test.failed, test.pending, test.helped = machine, nil, false
 			g.incident.log.ExpectFailures(false)
-			g.say(event.Event{Type: event.Incident, What: "reboot-failed", Key: machine})
+			g.say(event.IncidentEvent{Stage: "reboot-failed", Subject: machine}.Flat())
 			return true
 		}
 	case test.healthyMicros == 0:

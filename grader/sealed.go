@@ -192,7 +192,7 @@ func (g *Grader) concludeSealed(now int64) {
 func (g *Grader) deduct(v Violation) {
 	g.broken = append(g.broken, v)
 	g.lostBy += v.Points
-	g.say(event.Event{Type: event.Violation, At: v.AtMicros, Text: v.Text, Step: v.Step, Seen: v.Seen, Points: v.Points})
+	g.say(event.ViolationEvent{At: v.AtMicros, Text: v.Text, Step: v.Step, Seen: v.Seen, Penalty: v.Points}.Flat())
 }
 
 // scoreSealed follows [Verdict.score]. A recording that stops before the end was judged earns nothing, because its

@@ -168,9 +168,9 @@ func (a *attempt) placeFiles() {
 				a.setupFailed("its file was not written: %v", err)
 			}
 			if err != nil && a.traced {
-				a.world.Emit(event.Event{
-					Type: event.Script, What: "files", State: "misused", Body: f.Path, N: 1, Text: err.Error(),
-				})
+				a.world.Emit(event.ScriptEvent{
+					Source: "files", Failure: "misused", Script: f.Path, Line: 1, Output: err.Error(),
+				}.Flat())
 			}
 		}
 	}
@@ -193,7 +193,7 @@ func (a *attempt) runScript(name, script string) (output string) {
 }
 
 func (a *attempt) setupFailed(format string, args ...any) {
-	a.world.Emit(event.Event{Type: event.Error, Text: "exercise " + a.spec.ID + ": " + fmt.Sprintf(format, args...)})
+	a.world.Emit(event.ErrorEvent{Text: "exercise " + a.spec.ID + ": " + fmt.Sprintf(format, args...)}.Flat())
 }
 
 func (a *attempt) check([]byte) error {

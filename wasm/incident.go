@@ -68,7 +68,7 @@ func (in *incident) observe(e *event.Event) {
 }
 
 func (in *incident) emit(what, key, text string) {
-	in.world.Emit(event.Event{Type: event.Incident, What: what, Key: key, Text: text})
+	in.world.Emit(event.IncidentEvent{Stage: what, Subject: key, Detail: text}.Flat())
 }
 
 // stage prepares the cluster, breaks it, and returns once the learner has been paged.

@@ -59,7 +59,7 @@ func boot(n uint32) uint32 {
 		world, err = cluster.New(config, send)
 	}
 	if err != nil {
-		e := event.Event{Type: event.Error, Text: "boot: " + err.Error()}
+		e := event.ErrorEvent{Text: "boot: " + err.Error()}.Flat()
 		send(e.Append(nil))
 		return 1
 	}

@@ -60,9 +60,9 @@ func (w *World) build() (err error) {
 	for _, n := range w.etcd.Nodes() {
 		addresses[n.Name()] = n.Machine.Address()
 	}
-	w.Emit(event.Event{
-		Type: event.World, Members: w.etcd.Names(), Addresses: addresses, Epoch: w.config.Epoch, Seed: w.config.Seed,
-	})
+	w.Emit(event.WorldEvent{
+		Members: w.etcd.Names(), Addresses: addresses, Epoch: w.config.Epoch, Seed: w.config.Seed,
+	}.Flat())
 	w.sites.Connect(w.etcd.Machines()...)
 	w.etcd.Boot()
 	for _, m := range w.fleet.All() {
@@ -94,7 +94,7 @@ func (w *World) boot() {
 	if w.BeforeReady != nil {
 		w.BeforeReady()
 	}
-	w.Emit(event.Event{Type: event.Ready, Leader: w.etcd.LeaderName()})
+	w.Emit(event.ReadyEvent{Leader: w.etcd.LeaderName()}.Flat())
 	w.why.Ready()
 	w.mu.Lock()
 	w.ready = true

@@ -136,7 +136,7 @@ func (w *World) resolve(name string) (ip string, ok bool) {
 // refuse tells that an input could not be carried out.
 func (w *World) refuse(err error) {
 	if err != nil {
-		w.Emit(event.Event{Type: event.Error, Text: err.Error()})
+		w.Emit(event.ErrorEvent{Text: err.Error()}.Flat())
 	}
 }
 
@@ -159,14 +159,14 @@ func (w *World) keys(prefix string) []string {
 // click runs a `lab` line that was not typed but clicked, and shows it in the
 // first terminal as if it had been.
 func (w *World) click(text string) {
-	w.Emit(event.Event{Type: event.Echo, Session: 1, Text: "lab " + text})
+	w.Emit(event.EchoEvent{Session: 1, Text: "lab " + text}.Flat())
 	code, output := w.runAs(shell.Author{Line: "lab " + text}, "lab "+text)
 	if output != "" {
 		stream := "out"
 		if code != 0 {
 			stream = "err"
 		}
-		w.Emit(event.Event{Type: event.Output, Session: 1, Stream: stream, Text: output})
+		w.Emit(event.OutputEvent{Session: 1, Stream: stream, Text: output}.Flat())
 	}
 }
 
@@ -176,9 +176,9 @@ func (w *World) runQuietly(script string) (int, string) { return w.runAs(shell.A
 func (w *World) TraceScript(name, script string) (code int, output string) {
 	var out strings.Builder
 	stdio := shell.Stdio{Out: &out, Err: &out, Host: w.config.Shell}
-	code = w.shell.RunTraced(context.Background(), script, stdio, func(e event.Event) {
-		e.What = name
-		w.Emit(e)
+	code = w.shell.RunTraced(context.Background(), script, stdio, func(e event.ScriptEvent) {
+		e.Source = name
+		w.Emit(e.Flat())
 	})
 	return code, out.String()
 }
@@ -207,7 +207,7 @@ type shown struct {
 }
 
 func (s shown) Write(text []byte) (int, error) {
-	s.world.Emit(event.Event{Type: event.Output, Session: 1, Stream: s.stream, Text: string(text)})
+	s.world.Emit(event.OutputEvent{Session: 1, Stream: s.stream, Text: string(text)}.Flat())
 	return len(text), nil
 }
 

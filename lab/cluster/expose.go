@@ -34,7 +34,7 @@ func (w *World) RealClients() labctl.RealClients { return w.tunnel }
 func (w *World) emitCredentials() {
 	for _, name := range clientCredentials {
 		if text, err := w.files.ReadFile(path.Join(home, "certs", name)); err == nil {
-			w.Emit(event.Event{Type: event.Credential, Path: name, Text: string(text)})
+			w.Emit(event.CredentialEvent{Path: name, PEM: string(text)}.Flat())
 		}
 	}
 }

@@ -41,7 +41,7 @@ func (w *World) firewall(name string, port int, drop bool, direction string) err
 	if drop {
 		state = "drop"
 	}
-	w.Emit(event.Event{Type: event.Firewall, Member: n.Name(), Port: port, State: state, What: direction})
+	w.Emit(event.FirewallEvent{Member: n.Name(), Port: port, Rule: state, Direction: direction}.Flat())
 	return nil
 }
 
@@ -58,10 +58,10 @@ func (w *World) change(from, to *etcdproc.Node, do func(*network.LinkState)) {
 	if after.Cut {
 		state = "cut"
 	}
-	w.Emit(event.Event{
-		Type: event.Link, From: from.Name(), To: to.Name(), State: state, LatencyMicros: after.Latency.Microseconds(),
+	w.Emit(event.LinkEvent{
+		From: from.Name(), To: to.Name(), State: state, LatencyMicros: after.Latency.Microseconds(),
 		JitterMicros: after.Jitter.Microseconds(), LossPermille: after.LossPermille,
-	})
+	}.Flat())
 }
 
 // Partition cuts all traffic between members of different groups and heals it

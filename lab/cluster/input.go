@@ -77,7 +77,7 @@ func (w *World) parseInput(raw []byte) (func(), error) {
 func (w *World) refuseShellInput(in input) {
 	w.refuse(errors.New(w.shellLock))
 	if in.Type == "line" && w.Ready() {
-		w.Emit(event.Event{Type: event.Output, Session: in.Session, Stream: "err", Text: "lab: " + w.shellLock + "\n"})
+		w.Emit(event.OutputEvent{Session: in.Session, Stream: "err", Text: "lab: " + w.shellLock + "\n"}.Flat())
 		w.refuse(w.shell.Line(in.Session, ""))
 	}
 }

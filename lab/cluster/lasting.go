@@ -15,7 +15,7 @@ const exitPoll = 100 * time.Millisecond
 
 // Restart restarts a systemd service or a container for the grader, and emits an event once the old process has exited.
 func (w *World) Restart(host, service string) {
-	defer w.Emit(event.Event{Type: event.Incident, What: "restarted", Key: host, Text: service})
+	defer w.Emit(event.IncidentEvent{Stage: "restarted", Subject: host, Detail: service}.Flat())
 	m := w.fleet.Named(host)
 	if m == nil {
 		return

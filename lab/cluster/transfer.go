@@ -58,11 +58,11 @@ func (w *World) Download(p *shell.Process, name string, keysOnly bool) error {
 	if err != nil {
 		return fmt.Errorf("%s is not a snapshot: %w", name, err)
 	}
-	e := event.Event{Type: event.Download, Path: p.Path(name)}
+	e := event.DownloadEvent{Path: p.Path(name)}
 	if keysOnly {
 		var stripped bytes.Buffer
 		_ = snapshot.WriteKeysOnly(&stripped) // a buffer takes everything
-		file, e.What = stripped.Bytes(), "keys-only"
+		file, e.Kind = stripped.Bytes(), "keys-only"
 	}
 	if !w.mayDownload(len(file)) {
 		return errors.New("this run has reached its limit for downloads; start a new one")
@@ -70,9 +70,9 @@ func (w *World) Download(p *shell.Process, name string, keysOnly bool) error {
 	e.Bytes = int64(len(file))
 	var events []event.Event
 	for piece := range slices.Chunk(file, recording.PieceBytes) {
-		e.Text = base64.StdEncoding.EncodeToString(piece)
-		events = append(events, e)
-		e.First += uint64(len(piece))
+		e.Piece = base64.StdEncoding.EncodeToString(piece)
+		events = append(events, e.Flat())
+		e.Offset += uint64(len(piece))
 	}
 	w.emitTogether(events)
 	return nil

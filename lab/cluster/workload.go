@@ -46,14 +46,14 @@ func runWorkload(api workloadAPI, emit func(event.Event)) {
 			err = event.CauseTimeout.Wrap(fmt.Errorf("no response within %v", timeout))
 		}
 		cancel()
-		result := event.Event{
-			Type: event.Workload, N: n, OK: err == nil, Keys: int64(w.lost), LatencyMicros: time.Since(start).Microseconds(),
+		result := event.WorkloadEvent{
+			N: n, OK: err == nil, LostWrites: int64(w.lost), LatencyMicros: time.Since(start).Microseconds(),
 		}
 		if err != nil {
-			result.Error, result.Why = err.Error(), string(event.CauseOf(err))
+			result.Error, result.Cause = err.Error(), string(event.CauseOf(err))
 			api.Close() // a load balancer may choose a healthier server next time
 		}
-		emit(result)
+		emit(result.Flat())
 		time.Sleep(max(minPause, time.Until(start.Add(interval))))
 	}
 }

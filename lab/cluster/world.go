@@ -45,8 +45,6 @@ type World struct {
 
 	emitting  sync.Mutex
 	current   event.Event // the one being emitted: kept here, it costs no allocation
-	message   event.Event // the same for messages, the bulk of all events
-	fate      event.Event // and for what became of them
 	buf       []byte
 	observers []func(*event.Event)
 	model     condition.Model
@@ -135,7 +133,7 @@ func New(config recording.World, sink func(line []byte)) (*World, error) {
 func (w *World) Input(raw []byte) error {
 	do, err := w.parseInput(raw)
 	if err != nil {
-		w.Emit(event.Event{Type: event.Error, Text: err.Error()})
+		w.Emit(event.ErrorEvent{Text: err.Error()}.Flat())
 		return err
 	}
 	w.inputs = append(w.inputs, do)
@@ -252,31 +250,48 @@ func (t tap) Sent(id uint64, from, to string, l network.Label) {
 	w := t.w
 	w.emitting.Lock()
 	defer w.emitting.Unlock()
-	e := &w.message
-	e.T = w.micros()
-	e.Type, e.ID, e.From, e.To, e.Msg, e.Method, e.Key = event.Send, id, from, to, l.Msg, l.Method, l.Key
-	e.Term, e.Index, e.LogTerm, e.Entries, e.Commit = l.Term, l.Index, l.LogTerm, l.Entries, l.Commit
-	e.Granted, e.OK, e.Bytes = l.Granted, l.OK, l.Bytes
-	w.send(e)
+	e := event.SendEvent{
+		ID: id, From: from, To: to, Kind: l.Msg, Method: l.Method, Key: l.Key,
+		Term: l.Term, Index: l.Index, LogTerm: l.LogTerm, Entries: l.Entries, Commit: l.Commit,
+		Granted: l.Granted, OK: l.OK, Bytes: l.Bytes,
+	}
+	w.buf = e.Append(w.buf[:0], w.micros())
+	w.sink(w.buf)
 }
 
-func (t tap) Delivered(id uint64)           { t.became(event.Deliver, id, "") }
-func (t tap) Dropped(id uint64, why string) { t.became(event.Drop, id, why) }
-func (t tap) Resent(id uint64)              { t.became(event.Resend, id, "") }
+func (t tap) Delivered(id uint64) {
+	w := t.w
+	w.emitting.Lock()
+	defer w.emitting.Unlock()
+	e := event.DeliverEvent{ID: id}
+	w.buf = e.Append(w.buf[:0], w.micros())
+	w.sink(w.buf)
+}
+
+func (t tap) Dropped(id uint64, why string) {
+	w := t.w
+	w.emitting.Lock()
+	defer w.emitting.Unlock()
+	e := event.DropEvent{ID: id, Reason: why}
+	w.buf = e.Append(w.buf[:0], w.micros())
+	w.sink(w.buf)
+}
+
+func (t tap) Resent(id uint64) {
+	w := t.w
+	w.emitting.Lock()
+	defer w.emitting.Unlock()
+	e := event.ResendEvent{ID: id}
+	w.buf = e.Append(w.buf[:0], w.micros())
+	w.sink(w.buf)
+}
 
 // Delayed tells that a message will arrive later, as somebody wished.
 func (t tap) Delayed(id uint64, by time.Duration) {
 	w := t.w
 	w.emitting.Lock()
 	defer w.emitting.Unlock()
-	w.send(&event.Event{T: w.micros(), Type: event.Delay, ID: id, LatencyMicros: by.Microseconds()})
-}
-
-// became tells what became of a message.
-func (t tap) became(what event.Type, id uint64, why string) {
-	w := t.w
-	w.emitting.Lock()
-	defer w.emitting.Unlock()
-	w.fate.T, w.fate.Type, w.fate.ID, w.fate.Why = w.micros(), what, id, why
-	w.send(&w.fate)
+	e := event.DelayEvent{ID: id, DelayMicros: by.Microseconds()}.Flat()
+	e.T = w.micros()
+	w.send(&e)
 }

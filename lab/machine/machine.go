@@ -146,10 +146,10 @@ func (m *Machine) Boot() {
 		m.noteBoot()
 	}
 	m.Host.Power(true)
-	m.Fleet.Emit(event.Event{
-		Type: event.Machine, Member: m.Name(), State: "on", What: string(m.Role),
+	m.Fleet.Emit(event.MachineEvent{
+		Machine: m.Name(), State: "on", Role: string(m.Role),
 		Addresses: map[string]string{m.Name(): m.Address()},
-	})
+	}.Flat())
 	for _, hook := range hooks {
 		hook()
 	}
@@ -208,7 +208,7 @@ func (m *Machine) powerOff(why string) {
 	}
 	go func() {
 		m.Host.Power(false)
-		m.Fleet.Emit(event.Event{Type: event.Machine, Member: m.Name(), State: "off", What: string(m.Role), Why: why})
+		m.Fleet.Emit(event.MachineEvent{Machine: m.Name(), State: "off", Role: string(m.Role), Reason: why}.Flat())
 		m.Systemd.PowerOff()
 		cutPower(shell.Signalled("KILL"))
 		for _, p := range m.Processes() {

@@ -94,7 +94,7 @@ func (m *Machine) spawn(name string, s shell.ProgramStart, start func(*Machine, 
 		if m.Fleet.changes.Add(1); !tracked || m.Runs(name) {
 			return
 		}
-		m.Fleet.Emit(event.Event{Type: event.Process, Member: m.Name(), What: name, ID: uint64(p.PID), State: state, Code: exit})
+		m.Fleet.Emit(event.ProcessEvent{Machine: m.Name(), Program: name, PID: uint64(p.PID), State: state, ExitCode: exit}.Flat())
 	}
 	s.Ended = func(exit int) {
 		<-listed

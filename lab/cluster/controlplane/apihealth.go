@@ -53,7 +53,7 @@ func (a *apiServer) tellHealth(ctx context.Context, etcd *heard) {
 		if up {
 			state = "up"
 		}
-		a.node.rt.Emit(event.Event{Type: event.API, Member: a.node.Name(), State: state})
+		a.node.rt.Emit(event.APIEvent{Machine: a.node.Name(), State: state}.Flat())
 	}
 	defer tell(false)
 	for ctx.Err() == nil {

@@ -103,14 +103,14 @@ func (rt *Runtime) ObserveAll(dir *disk.Dir) {
 func (rt *Runtime) tellObject(kind, name string, o object.Object) {
 	id := kind + " " + name
 	was, known := rt.objects.seen[id]
-	e := event.Event{Type: event.Object, What: kind, Key: name}
+	e := event.ObjectEvent{Resource: kind, Name: name}
 	if o == nil {
 		if !known {
 			return
 		}
 		delete(rt.objects.seen, id)
-		e.State = "gone"
-		rt.Emit(e)
+		e.Status = "gone"
+		rt.Emit(e.Flat())
 		return
 	}
 	is := table.Glance(o)
@@ -121,6 +121,6 @@ func (rt *Runtime) tellObject(kind, name string, o object.Object) {
 		rt.objects.seen = map[string]table.Seen{}
 	}
 	rt.objects.seen[id] = is
-	e.State, e.Member, e.N, e.Of, e.Code = is.State, is.Node, is.Ready, is.Wanted, is.Restarts
-	rt.Emit(e)
+	e.Status, e.Node, e.Ready, e.Wanted, e.Restarts = is.State, is.Node, is.Ready, is.Wanted, is.Restarts
+	rt.Emit(e.Flat())
 }

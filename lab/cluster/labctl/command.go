@@ -180,7 +180,7 @@ func (c *call) printf(format string, args ...any) {
 // fault emits what was asked for, in canonical words.
 func (c *call) fault(members []string, words ...string) {
 	text := strings.Join(append([]string{c.verb.name}, words...), " ")
-	c.world.Emit(event.Event{Type: event.Fault, Verb: c.verb.name, Members: members, Text: text})
+	c.world.Emit(event.FaultEvent{Verb: c.verb.name, Members: members, Command: text}.Flat())
 }
 
 // counted checks how many arguments there are.

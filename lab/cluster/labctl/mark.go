@@ -24,7 +24,7 @@ func (c *call) mark() error {
 		return errors.New("not available in an exam")
 	}
 	by := c.Author()
-	c.world.Emit(event.Event{Type: event.Mark, Session: by.Session, N: by.N})
+	c.world.Emit(event.MarkEvent{Session: by.Session, Command: by.N}.Flat())
 	c.printf("The exercise will start here. Repair the cluster, and save\nthe run as a file. Then, on your computer:\n" +
 		"  quorumlab exercise new DIR --from FILE\n")
 	return nil

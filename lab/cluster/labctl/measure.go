@@ -37,10 +37,10 @@ type measured interface {
 
 // probe is the client of one site.
 type probe struct {
-	event.Event          // the result
-	members     []string // those that are running
-	puts        []putter // one for each of them
-	first       int64    // microseconds that the first acknowledged write took
+	event.MeasureEvent          // the result
+	members            []string // those that are running
+	puts               []putter // one for each of them
+	first              int64    // microseconds that the first acknowledged write took
 }
 
 func (c *call) measure() error {
@@ -106,7 +106,7 @@ func (c *call) placeLeader(world measured, to string, timeout time.Duration) err
 func (c *call) probes() (probes []*probe) {
 	sites, members := sitesOf(c.world), c.world.Members()
 	for _, site := range append(slices.Clone(sites.Names()), "") {
-		p, used := &probe{Event: event.Event{Type: event.Measure, What: site, State: "down"}}, false
+		p, used := &probe{MeasureEvent: event.MeasureEvent{Site: site, State: "down"}}, false
 		for _, m := range members {
 			if sites.Of(m.Name) != site {
 				continue
@@ -131,7 +131,7 @@ func probeInterval(waited, timeout time.Duration) time.Duration {
 	return max(timeout/200, waited/20)
 }
 
-// awaitWrites sends overlapping writes until each site has one acknowledged, and sets At, Member and first.
+// awaitWrites sends overlapping writes until each site has one acknowledged, and sets WaitMicros, Member and first.
 func (c *call) awaitWrites(probes []*probe, timeout time.Duration) {
 	type ack struct {
 		probe  *probe
@@ -163,7 +163,7 @@ func (c *call) awaitWrites(probes []*probe, timeout time.Duration) {
 		case a := <-acks:
 			if i := slices.Index(waiting, a.probe); i >= 0 {
 				waiting = slices.Delete(waiting, i, i+1)
-				a.probe.Member, a.probe.At = a.member, c.Now().Sub(begin).Microseconds()
+				a.probe.Member, a.probe.WaitMicros = a.member, c.Now().Sub(begin).Microseconds()
 				a.probe.first = c.Now().Sub(a.sent).Microseconds()
 				defer time.AfterFunc(timeout*3/10, cancel).Stop() // there is a leader, so the others need no election
 			}
@@ -227,11 +227,11 @@ func (c *call) reportProbes(probes []*probe) error {
 	fmt.Fprintln(t, "SITE\tWRITES\tVIA\tWAIT\tLATENCY")
 	for _, p := range probes {
 		p.Leader, p.Term = leader.Name, leader.Term
-		c.world.Emit(p.Event)
+		c.world.Emit(p.Flat())
 		if p.OK {
-			fmt.Fprintf(t, "%s\tyes\t%s\t%.1fms\t%.1fms\n", dash(p.What), p.Member, float64(p.At)/1000, float64(p.LatencyMicros)/1000)
+			fmt.Fprintf(t, "%s\tyes\t%s\t%.1fms\t%.1fms\n", dash(p.Site), p.Member, float64(p.WaitMicros)/1000, float64(p.LatencyMicros)/1000)
 		} else {
-			fmt.Fprintf(t, "%s\t%s\t-\t-\t-\n", dash(p.What), cmp.Or(p.State, "no"))
+			fmt.Fprintf(t, "%s\t%s\t-\t-\t-\n", dash(p.Site), cmp.Or(p.State, "no"))
 		}
 	}
 	fmt.Fprintln(t, "leader:", cmp.Or(leader.Name, "none"))

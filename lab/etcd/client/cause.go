@@ -82,9 +82,9 @@ func (c *client) streamUnsent(method string) {
 
 func (c *client) streamFailed(e *endpoint, method string, revision int64, err *Error) {
 	if c.origin.StreamFailed != nil {
-		c.origin.StreamFailed(event.Event{
-			Type: event.Reply, Member: c.origin.MemberAt(e.ip), Port: e.port, Method: short(method), Rev: revision,
-			Error: err.Desc, Why: string(err.Cause()),
-		})
+		c.origin.StreamFailed(event.ReplyEvent{
+			Member: c.origin.MemberAt(e.ip), Port: e.port, Method: short(method), Rev: revision,
+			Error: err.Desc, Cause: string(err.Cause()),
+		}.Flat())
 	}
 }

@@ -16,7 +16,7 @@ const opsDescribed = 64
 
 // Describe tells in a request's event what it asks beside its key and value:
 // where a range ends, a revision, and what a transaction compares and may do.
-func Describe(e *event.Event, request any) {
+func Describe(e *event.RequestEvent, request any) {
 	switch r := request.(type) {
 	case *api.RangeRequest:
 		e.End, e.Rev = shown(r.RangeEnd, keyShown), r.Revision
@@ -31,7 +31,7 @@ func Describe(e *event.Event, request any) {
 		e.Value = strconv.FormatUint(r.TargetID, 16)
 	case *api.TxnRequest:
 		for _, c := range r.Compare {
-			describe(e, event.Op{Op: "compare", Key: shown(c.Key, keyShown), Value: describeTest(c)})
+			describe(&e.Ops, event.Op{Op: "compare", Key: shown(c.Key, keyShown), Value: describeTest(c)})
 		}
 		describeOps(e, r.Success, false)
 		describeOps(e, r.Failure, true)
@@ -57,8 +57,8 @@ func describeTest(c *api.Compare) string {
 }
 
 // RequestEvent describes a request that a client outside the simulation has sent. The caller adds who sent it to whom.
-func RequestEvent(request any) event.Event {
-	e := event.Event{Type: event.Request}
+func RequestEvent(request any) event.RequestEvent {
+	e := event.RequestEvent{}
 	switch r := request.(type) {
 	case *api.RangeRequest:
 		e.Key, e.Serializable = shown(r.Key, keyShown), r.Serializable
@@ -74,14 +74,14 @@ func RequestEvent(request any) event.Event {
 }
 
 // ReplyEvent describes a member's answer to the request of a [RequestEvent].
-func ReplyEvent(asked *event.Event, response any, err error) event.Event {
-	e := event.Event{
-		Type: event.Reply, ID: asked.ID, Client: asked.Client, Member: asked.Member, Method: asked.Method,
+func ReplyEvent(asked *event.RequestEvent, response any, err error) event.ReplyEvent {
+	e := event.ReplyEvent{
+		ID: asked.ID, Client: asked.Client, Member: asked.Member, Method: asked.Method,
 		OK: err == nil, Serializable: asked.Serializable,
 	}
 	if err != nil {
 		failed := asError(err).(*Error)
-		e.Error, e.Unknown, e.Why = failed.Desc, !failed.Definite, string(failed.Cause())
+		e.Error, e.Unknown, e.Cause = failed.Desc, !failed.Definite, string(failed.Cause())
 		return e
 	}
 	e.Rev = revision(response)
@@ -90,7 +90,7 @@ func ReplyEvent(asked *event.Event, response any, err error) event.Event {
 }
 
 // DescribeValues adds to a reply's event, for each read that returned keys, the first and the last of them.
-func DescribeValues(e *event.Event, response any) {
+func DescribeValues(e *event.ReplyEvent, response any) {
 	switch r := response.(type) {
 	case *api.RangeResponse:
 		if r == nil || len(r.Kvs) == 0 {
@@ -98,7 +98,7 @@ func DescribeValues(e *event.Event, response any) {
 		}
 		byKey := func(a, b *api.KeyValue) int { return bytes.Compare(a.Key, b.Key) } // a read may ask for another order
 		first, last := slices.MinFunc(r.Kvs, byKey), slices.MaxFunc(r.Kvs, byKey)
-		describe(e, event.Op{Op: "get", Key: shown(first.Key, keyShown), End: shown(last.Key, keyShown)})
+		describe(&e.Ops, event.Op{Op: "get", Key: shown(first.Key, keyShown), End: shown(last.Key, keyShown)})
 	case *api.TxnResponse:
 		if r == nil {
 			return
@@ -112,7 +112,7 @@ func DescribeValues(e *event.Event, response any) {
 
 // DescribeTLS adds to a request's event whether the client presents a certificate, and whether it skips verification
 // of the server's.
-func DescribeTLS(e *event.Event, clientCert, insecure bool) {
+func DescribeTLS(e *event.RequestEvent, clientCert, insecure bool) {
 	if clientCert {
 		addTrait(e, "client-cert")
 	}
@@ -121,31 +121,31 @@ func DescribeTLS(e *event.Event, clientCert, insecure bool) {
 	}
 }
 
-func addTrait(e *event.Event, trait string) {
-	if !strings.Contains(e.What, trait) {
-		e.What = strings.TrimSpace(e.What + " " + trait)
+func addTrait(e *event.RequestEvent, trait string) {
+	if !strings.Contains(e.Traits, trait) {
+		e.Traits = strings.TrimSpace(e.Traits + " " + trait)
 	}
 }
 
-func describe(e *event.Event, op event.Op) {
-	if len(e.Ops) < opsDescribed {
-		e.Ops = append(e.Ops, op)
+func describe(ops *[]event.Op, op event.Op) {
+	if len(*ops) < opsDescribed {
+		*ops = append(*ops, op)
 	}
 }
 
 // describeOps tells of one branch; a transaction within counts as part of it.
-func describeOps(e *event.Event, ops []*api.RequestOp, otherwise bool) {
+func describeOps(e *event.RequestEvent, ops []*api.RequestOp, otherwise bool) {
 	for _, op := range ops {
 		switch {
 		case op.Put != nil:
-			describe(e, event.Op{Op: "put", Key: shown(op.Put.Key, keyShown), Value: shown(op.Put.Value, valueShown), Else: otherwise})
+			describe(&e.Ops, event.Op{Op: "put", Key: shown(op.Put.Key, keyShown), Value: shown(op.Put.Value, valueShown), Else: otherwise})
 		case op.Range != nil:
 			if op.Range.KeysOnly || op.Range.CountOnly {
 				addTrait(e, "keys-only")
 			}
-			describe(e, event.Op{Op: "get", Key: shown(op.Range.Key, keyShown), End: shown(op.Range.RangeEnd, keyShown), Else: otherwise})
+			describe(&e.Ops, event.Op{Op: "get", Key: shown(op.Range.Key, keyShown), End: shown(op.Range.RangeEnd, keyShown), Else: otherwise})
 		case op.DeleteRange != nil:
-			describe(e, event.Op{Op: "delete", Key: shown(op.DeleteRange.Key, keyShown), End: shown(op.DeleteRange.RangeEnd, keyShown), Else: otherwise})
+			describe(&e.Ops, event.Op{Op: "delete", Key: shown(op.DeleteRange.Key, keyShown), End: shown(op.DeleteRange.RangeEnd, keyShown), Else: otherwise})
 		case op.Txn != nil:
 			describeOps(e, op.Txn.Success, otherwise)
 		}

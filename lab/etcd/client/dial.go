@@ -549,15 +549,15 @@ func shown(b []byte, most int) string {
 }
 
 func (c *client) asked(id uint64, e *endpoint, method string, w what) {
-	ev := event.Event{
-		Type: event.Request, ID: id, Client: c.origin.Host.Name(), Member: c.origin.MemberAt(e.ip), Method: short(method),
+	ev := event.RequestEvent{
+		ID: id, Client: c.origin.Host.Name(), Member: c.origin.MemberAt(e.ip), Method: short(method),
 		Key: shown(w.key, keyShown), Value: shown(w.value, valueShown), Serializable: w.serializable,
 	}
 	Describe(&ev, w.request)
 	if e.tls != nil {
 		DescribeTLS(&ev, e.tls.GetClientCertificate != nil, e.tls.InsecureSkipVerify)
 	}
-	c.origin.Emit(ev)
+	c.origin.Emit(ev.Flat())
 }
 
 // unsent tells of a call that reached nobody: it was meant for the first
@@ -571,34 +571,34 @@ func (c *client) unsent(id uint64, method string, err error, w what) {
 }
 
 func (c *client) told(id uint64, e *endpoint, method string, resp any, err error, w what) {
-	ev := event.Event{Type: event.Reply, ID: id, Client: c.origin.Host.Name(), Member: c.origin.MemberAt(e.ip), Method: short(method),
+	ev := event.ReplyEvent{ID: id, Client: c.origin.Host.Name(), Member: c.origin.MemberAt(e.ip), Method: short(method),
 		OK: err == nil, Serializable: w.serializable}
 	var failed *Error
 	if errors.As(err, &failed) {
-		ev.Error, ev.Unknown, ev.Why, ev.Port = failed.Desc, !failed.Definite, string(failed.Cause()), e.port
+		ev.Error, ev.Unknown, ev.Cause, ev.Port = failed.Desc, !failed.Definite, string(failed.Cause()), e.port
 		if failed.tooLarge {
-			ev.What = "too-large"
+			ev.Unsent = "too-large"
 		}
 	}
 	if err == nil {
 		ev.Rev = revision(resp)
 		found(&ev, resp, w)
 	}
-	c.origin.Emit(ev)
+	c.origin.Emit(ev.Flat())
 }
 
 // found tells whether a transaction's comparisons held, and what a read came to: how many keys there are, and the value if the
 // first of them is the one that was asked for.
-func found(ev *event.Event, resp any, w what) {
+func found(ev *event.ReplyEvent, resp any, w what) {
 	if txn, ok := resp.(*api.TxnResponse); ok {
-		ev.Granted = txn.Succeeded
+		ev.Succeeded = txn.Succeeded
 	}
 	DescribeValues(ev, resp)
 	r, ok := resp.(*api.RangeResponse)
 	if !ok {
 		return
 	}
-	ev.Keys = r.Count
+	ev.Count = r.Count
 	if len(r.Kvs) > 0 && bytes.Equal(r.Kvs[0].Key, w.key) {
 		ev.Value = shown(r.Kvs[0].Value, valueShown)
 	}

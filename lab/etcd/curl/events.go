@@ -43,17 +43,17 @@ func (t *transfer) ask(body []byte) *call {
 	default:
 		return c
 	}
-	e := event.Event{Type: event.Request, ID: t.NextID(), Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method}
+	e := event.RequestEvent{ID: t.NextID(), Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method}
 	c.id = e.ID
 	c.describe(&e, route, body)
 	c.route, c.end = route, e.End
 	client.DescribeTLS(&e, t.cert != "", t.insecure)
-	t.Emit(e)
+	t.Emit(e.Flat())
 	return c
 }
 
 // describe finds key and value in a request; one that cannot be read has none.
-func (c *call) describe(e *event.Event, route *api.Route, body []byte) {
+func (c *call) describe(e *event.RequestEvent, route *api.Route, body []byte) {
 	if route == nil {
 		return
 	}
@@ -89,10 +89,10 @@ func (t *transfer) unreached(err error) {
 	_, body := t.request()
 	c := t.ask(body)
 	if c.method != "" {
-		t.Emit(event.Event{
-			Type: event.Reply, ID: c.id, Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method,
-			Error: err.Error(), Why: string(t.causeOf(err, false)), Port: t.addr.port,
-		})
+		t.Emit(event.ReplyEvent{
+			ID: c.id, Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method,
+			Error: err.Error(), Cause: string(t.causeOf(err, false)), Port: t.addr.port,
+		}.Flat())
 	}
 }
 
@@ -110,7 +110,7 @@ func (c *call) told(err error, a *http1.Answer) {
 		return
 	}
 	t := c.t
-	e := event.Event{Type: event.Reply, ID: c.id, Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method}
+	e := event.ReplyEvent{ID: c.id, Client: t.Origin.Host.Name(), Member: t.MemberAt(t.ip), Method: c.method}
 	var answer struct {
 		Header  api.Header `pb:"1" json:"header"`
 		Code    int32      `pb:"2" json:"code"`
@@ -123,23 +123,23 @@ func (c *call) told(err error, a *http1.Answer) {
 	case a == nil && err != nil:
 		e.Error, e.Unknown = err.Error(), true
 	case a.Status == 200 && (err == nil || errors.As(err, &f) && f.code == exitWrite):
-		e.OK, e.Rev, e.Granted = true, answer.Header.Revision, answer.Held
+		e.OK, e.Rev, e.Succeeded = true, answer.Header.Revision, answer.Held
 		c.describeValues(&e)
 	case a.Status == 200:
 		e.Error, e.Unknown = err.Error(), true
 	default:
 		e.Error = cmp.Or(answer.Message, fmt.Sprint("HTTP status ", a.Status)) // --fail discards the body
 		e.Unknown = answer.Message == "" && a.Status >= 500 || answer.Message == "etcdserver: request timed out" || answer.Message == "etcdserver: server stopped"
-		e.Why = string(t.causeOfStatus(a.Status, answer.Message))
+		e.Cause = string(t.causeOfStatus(a.Status, answer.Message))
 	}
 	if !e.OK {
-		e.Why, e.Port = cmp.Or(e.Why, string(t.causeOf(err, true))), t.addr.port
+		e.Cause, e.Port = cmp.Or(e.Cause, string(t.causeOf(err, true))), t.addr.port
 	}
-	t.Emit(e)
+	t.Emit(e.Flat())
 }
 
 // describeValues says which keys a read returned. An answer that is too long to keep counts as the whole range.
-func (c *call) describeValues(e *event.Event) {
+func (c *call) describeValues(e *event.ReplyEvent) {
 	if c.method != "Range" && c.method != "Txn" {
 		return
 	}

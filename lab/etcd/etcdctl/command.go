@@ -21,7 +21,7 @@ import (
 // Saved hears of a snapshot file that was written: a `file` event with path,
 // bytes, revision, keys and hash, the id of the member it came from, and the
 // file's content, which it must not change nor keep.
-type Saved func(e event.Event, member uint64, content []byte)
+type Saved func(e event.FileEvent, member uint64, content []byte)
 
 // Run runs etcdctl once and gives its exit code. It returns soon after p.Ctx is
 // cancelled, with 130 and without another word, as a process that Ctrl-C kills.

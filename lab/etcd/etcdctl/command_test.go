@@ -131,8 +131,8 @@ func TestSnapshotIsTold(t *testing.T) {
 	}
 	fs := files.New(time.Now)
 	p, out, errs := process(t.Context(), fs, "--endpoints=m1:2379", "snapshot", "save", "s.db")
-	var told []event.Event
-	code := Run(p, silent{answers: true, file: file.Bytes()}.dial, func(e event.Event, member uint64, _ []byte) {
+	var told []event.FileEvent
+	code := Run(p, silent{answers: true, file: file.Bytes()}.dial, func(e event.FileEvent, member uint64, _ []byte) {
 		if member != 7 {
 			t.Errorf("member %d", member)
 		}
@@ -141,7 +141,7 @@ func TestSnapshotIsTold(t *testing.T) {
 	if code != 0 || out.String() != "Snapshot saved at s.db\nServer version 3.6.0\n" {
 		t.Errorf("exit %d: %s%s", code, out, errs)
 	}
-	if len(told) != 1 || told[0].What != "saved" || told[0].Path != "/s.db" || told[0].Bytes != 20512 || told[0].Rev != 2 || told[0].Keys != 1 || told[0].Hash == "" {
+	if len(told) != 1 || told[0].Action != "saved" || told[0].Path != "/s.db" || told[0].Bytes != 20512 || told[0].Rev != 2 || told[0].Keys != 1 || told[0].Hash == "" {
 		t.Errorf("%+v", told)
 	}
 	if entry, err := fs.Stat("/s.db"); err != nil || entry.Mode != 0o600 {

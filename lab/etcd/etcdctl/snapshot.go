@@ -213,7 +213,7 @@ func (s *save) tell() {
 	if s.saved == nil {
 		return
 	}
-	e := event.Event{Type: event.File, What: "saved", Path: s.Path(s.path), Bytes: s.bytes}
+	e := event.FileEvent{Action: "saved", Path: s.Path(s.path), Bytes: s.bytes}
 	b, err := s.Files.ReadShared(e.Path)
 	if err == nil {
 		if f, err := snapfile.Read(b); err == nil {

@@ -51,7 +51,7 @@ func (rt *Runtime) dirFor(s *service, at string) (*disk.Dir, error) {
 func (rt *Runtime) readDir(s *service, snapDir, logFile string) (*disk.Dir, error) {
 	database, _ := rt.files.ReadFile(path.Join(snapDir, dbFile)) // OpenDir handles missing files
 	if n := s.node; len(database) == 0 && rt.expectsDatabase(n, snapDir) {
-		rt.Emit(event.Event{Type: event.DB, Member: n.name, What: "missing"})
+		rt.Emit(event.DBEvent{Member: n.name, Action: "missing"}.Flat())
 	}
 	b, err := rt.files.ReadFile(logFile)
 	switch {

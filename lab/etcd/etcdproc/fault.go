@@ -202,8 +202,8 @@ func (rt *Runtime) refilled(n *Node) bool {
 // the loss of the last copy.
 func (rt *Runtime) emitRefilled(n *Node) {
 	e := diskEvent(n)
-	e.What = "refilled"
-	rt.Emit(e)
+	e.Action = "refilled"
+	rt.Emit(e.Flat())
 	if dir := rt.dirAt(n.dataDir); dir != nil {
 		rt.tellRestored(n, dir)
 	}
@@ -212,12 +212,12 @@ func (rt *Runtime) emitRefilled(n *Node) {
 func (rt *Runtime) emitDisk(n *Node, wiped bool) {
 	e := diskEvent(n)
 	e.Wiped = wiped
-	rt.Emit(e)
+	rt.Emit(e.Flat())
 }
 
-func diskEvent(n *Node) event.Event {
+func diskEvent(n *Node) event.DiskEvent {
 	fsync, full := n.Machine.Disk.State()
-	return event.Event{Type: event.Disk, Member: n.name, FsyncMicros: fsync.Microseconds(), Full: full, Corrupt: n.corrupt}
+	return event.DiskEvent{Member: n.name, FsyncMicros: fsync.Microseconds(), Full: full, Corrupt: n.corrupt}
 }
 
 // SetFsync changes the time of a member's fsync; 0 is the default.
@@ -308,5 +308,5 @@ func (rt *Runtime) SetTimeout(name string, d time.Duration) (time.Duration, erro
 }
 
 func (rt *Runtime) emitTimeout(n *Node, d time.Duration) {
-	rt.Emit(event.Event{Type: event.Timeouts, Member: n.name, TimeoutMicros: d.Microseconds()})
+	rt.Emit(event.TimeoutsEvent{Member: n.name, ElectionMicros: d.Microseconds()}.Flat())
 }

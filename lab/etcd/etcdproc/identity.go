@@ -280,9 +280,9 @@ func (rt *Runtime) Bootstrapped(process *member.Member) time.Time {
 
 // tellMembership tells, with the first content of a history, who belongs to it.
 func (rt *Runtime) tellMembership(n *Node, h *history, members []*api.Member, index, term uint64) {
-	e := event.Event{Type: event.Membership, What: "restored", Index: index, Term: term}
+	e := event.MembershipEvent{Action: "restored", Index: index, Term: term}
 	if h.forced {
-		e.Why = "forced"
+		e.Reason = "forced"
 	}
 	for _, m := range members {
 		name := rt.nameFrom(n, hostOf(m.PeerURLs))
@@ -292,11 +292,11 @@ func (rt *Runtime) tellMembership(n *Node, h *history, members []*api.Member, in
 		if m.IsLearner {
 			e.Learners = append(e.Learners, name)
 		} else {
-			e.Members = append(e.Members, name)
+			e.Voters = append(e.Voters, name)
 		}
 	}
-	slices.Sort(e.Members)
-	rt.Emit(e)
+	slices.Sort(e.Voters)
+	rt.Emit(e.Flat())
 }
 
 // hostOf is the address in the first of some URLs.

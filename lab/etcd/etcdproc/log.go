@@ -43,7 +43,7 @@ func (rt *Runtime) KeepLog(name, line string) {
 func (rt *Runtime) logEntry(n *Node, entry tool.Entry) {
 	var b strings.Builder
 	entry.JSON(&b, n.host.Now())
-	rt.Emit(event.Event{Type: event.Log, Member: n.name, State: entry.Level, Text: strings.TrimSuffix(b.String(), "\n")})
+	rt.Emit(event.LogEvent{Member: n.name, Level: entry.Level, Line: strings.TrimSuffix(b.String(), "\n")}.Flat())
 }
 
 // logCrash logs the end of a process's output, without the stack trace. Only JSON lines are events.

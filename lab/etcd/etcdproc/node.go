@@ -201,7 +201,7 @@ func (rt *Runtime) tellContent(n *Node, h *history, dir *disk.Dir) {
 		h.share.Begin(s.Meta.Index)
 	}
 	_, last := dir.Extent()
-	member.TellOps(rt.Emit, event.Event{Type: event.KV, What: "state", Rev: rev, Commit: last}, ops)
+	member.TellOps(rt.Emit, event.KVEvent{Kind: "state", Rev: rev, ReplayTo: last}, ops)
 	rt.tellAlarmsLost(dir)
 	if rt.Replaced != nil {
 		rt.Replaced(dir)
@@ -290,20 +290,20 @@ func (rt *Runtime) LeaderName() string {
 func (rt *Runtime) emitState(n *Node, state, why string) {
 	rt.mu.Lock()
 	n.why, n.failure = why, ""
-	e := event.Event{Type: event.Member, Member: n.name, State: state, Why: why, Text: member.FormatID(n.id)}
+	e := event.MemberEvent{Member: n.name, State: state, Reason: why, MemberID: member.FormatID(n.id)}
 	if state == "starting" {
-		e.What = etcdconfig.Format(n.flags)
+		e.Flags = etcdconfig.Format(n.flags)
 		if n.restored != nil {
-			e.ID = n.founding
+			e.DataDirNumber = n.founding
 		}
 	}
 	if n.root != "" && state != "down" {
-		e.Path = strings.TrimPrefix(n.dataDir, n.root)
+		e.DataDir = strings.TrimPrefix(n.dataDir, n.root)
 	}
 	if n.number > rt.config.Members && !n.told {
 		n.told = true
 		e.Addresses = map[string]string{n.name: n.Machine.Address()}
 	}
 	rt.mu.Unlock()
-	rt.Emit(e)
+	rt.Emit(e.Flat())
 }

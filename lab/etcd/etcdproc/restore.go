@@ -91,16 +91,16 @@ func (rt *Runtime) tellRestored(n *Node, dir *disk.Dir) {
 	}
 	n.restored = dir
 	rev, _ := member.Content(s.State, 0)
-	restored := event.Event{
-		Type: event.Snapshot, Member: n.name, What: "restored", Index: s.Meta.Index, Term: s.Meta.Term, Rev: rev,
-		ID: id.Founding, N: len(id.Members),
+	restored := event.SnapshotEvent{
+		Member: n.name, Action: "restored", Index: s.Meta.Index, Term: s.Meta.Term, Rev: rev,
+		DataDirNumber: id.Founding, ClusterSize: len(id.Members),
 	}
 	for _, m := range id.Members {
 		if m.ID == id.MemberID {
-			restored.Text = strings.Join(m.PeerURLs, ",")
+			restored.PeerURLs = strings.Join(m.PeerURLs, ",")
 		}
 	}
-	rt.Emit(restored)
+	rt.Emit(restored.Flat())
 }
 
 // Defragmented implements etcdutl.Restorer.
@@ -113,7 +113,7 @@ func (rt *Runtime) Defragmented(path string) {
 	}
 	file, used := member.DefragmentDir(dir)
 	if n := rt.ownerOf(path); n != nil {
-		rt.Emit(event.Event{Type: event.DB, Member: n.name, What: "defragmented", Bytes: file, Used: used})
+		rt.Emit(event.DBEvent{Member: n.name, Action: "defragmented", Bytes: file, UsedBytes: used}.Flat())
 	}
 }
 

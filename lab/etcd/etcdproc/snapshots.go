@@ -15,7 +15,7 @@ import (
 // saves one and then moves it to where it was asked for has done what was asked.
 type snapshots struct {
 	mu      sync.Mutex
-	saved   map[content]event.Event // what was told of each when it was saved
+	saved   map[content]event.FileEvent // what was told of each when it was saved
 	sizes   map[int]bool
 	told    map[string]content // where one was saved since paths was made
 	paths   map[string]content // where they are, but for those in a member's own directory
@@ -31,14 +31,14 @@ type content struct {
 func contentOf(data []byte) content { return content{len(data), crc32.ChecksumIEEE(data)} }
 
 // learn remembers what a snapshot file is like.
-func (s *snapshots) learn(saved event.Event, data []byte) {
+func (s *snapshots) learn(saved event.FileEvent, data []byte) {
 	if len(data) == 0 {
 		return
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if s.saved == nil {
-		s.saved, s.sizes, s.told = map[content]event.Event{}, map[int]bool{}, map[string]content{}
+		s.saved, s.sizes, s.told = map[content]event.FileEvent{}, map[int]bool{}, map[string]content{}
 	}
 	one := contentOf(data)
 	s.saved[one], s.sizes[one.bytes], s.told[saved.Path] = saved, true, one
@@ -48,11 +48,11 @@ func (s *snapshots) learn(saved event.Event, data []byte) {
 // FollowSnapshots tells where snapshot files were copied or moved to, and which are gone.
 func (rt *Runtime) FollowSnapshots() {
 	for _, e := range rt.snapshots.look(rt) {
-		rt.Emit(e)
+		rt.Emit(e.Flat())
 	}
 }
 
-func (s *snapshots) look(rt *Runtime) []event.Event {
+func (s *snapshots) look(rt *Runtime) []event.FileEvent {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if len(s.saved) == 0 {
@@ -71,12 +71,12 @@ func (s *snapshots) look(rt *Runtime) []event.Event {
 			now[at] = one
 		}
 	}
-	var told []event.Event
+	var told []event.FileEvent
 	gone := map[content]bool{}
 	for _, at := range slices.Sorted(maps.Keys(s.paths)) {
 		if (now[at] == content{}) {
 			gone[s.paths[at]] = true
-			told = append(told, event.Event{Type: event.File, What: "removed", Path: at})
+			told = append(told, event.FileEvent{Action: "removed", Path: at})
 		}
 	}
 	for _, at := range slices.Sorted(maps.Keys(now)) {
@@ -85,9 +85,9 @@ func (s *snapshots) look(rt *Runtime) []event.Event {
 			continue
 		}
 		e := s.saved[one]
-		e.What, e.Path, e.Member = "copied", at, ""
+		e.Action, e.Path, e.Member = "copied", at, ""
 		if gone[one] {
-			e.What = "moved"
+			e.Action = "moved"
 		}
 		told = append(told, e)
 	}

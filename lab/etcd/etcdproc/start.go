@@ -116,10 +116,10 @@ func (rt *Runtime) failed(n *Node, err error) error {
 func (rt *Runtime) run(n *Node, s *service, dir *disk.Dir, identity disk.Identity, join bool, h *history) error {
 	rt.emitState(n, "starting", "started")
 	if s.ElectionTimeout != member.ElectionTimeout || s.HeartbeatInterval != etcdconfig.Default().HeartbeatInterval {
-		rt.Emit(event.Event{
-			Type: event.Timeouts, Member: n.name,
-			TimeoutMicros: s.ElectionTimeout.Microseconds(), HeartbeatMicros: s.HeartbeatInterval.Microseconds(),
-		})
+		rt.Emit(event.TimeoutsEvent{
+			Member:         n.name,
+			ElectionMicros: s.ElectionTimeout.Microseconds(), HeartbeatMicros: s.HeartbeatInterval.Microseconds(),
+		}.Flat())
 	}
 	rt.tellContent(n, h, dir)
 	n.listen.Store(s.listenURLs())

@@ -130,13 +130,13 @@ func (r restorer) TransferTime(_ string, bytes int64) time.Duration {
 func (r restorer) Locked(file string) bool { return r.rt.Locked(r.disk.Global(file)) }
 
 // Saved tells of a snapshot file that came from a member.
-func (rt *Runtime) Saved(e event.Event, id uint64, content []byte) {
+func (rt *Runtime) Saved(e event.FileEvent, id uint64, content []byte) {
 	for _, n := range rt.Nodes() {
 		if p := rt.Process(n); p != nil && p.ID() == id {
 			e.Member = n.name
 		}
 	}
-	rt.Emit(e)
+	rt.Emit(e.Flat())
 	rt.snapshots.learn(e, content)
 }
 

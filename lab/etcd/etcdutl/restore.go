@@ -128,10 +128,10 @@ func (r *restore) run() error {
 		r.Notice("a real restore keeps free pages, with their deleted data, until a defrag: the lab does not simulate that")
 	}
 	r.log("", "snapshot/v3_snapshot.go:333", "restored snapshot", r.fields()...)
-	r.emit(event.Event{
-		Type: event.File, What: "restored", From: r.Path(r.file), Path: dir, Member: r.name, Bytes: snap.Size,
+	r.emit(event.FileEvent{
+		Action: "restored", Source: r.Path(r.file), Path: dir, Member: r.name, Bytes: snap.Size,
 		Rev: plan.Revision, Keys: plan.Keys, Hash: strconv.FormatUint(uint64(plan.Hash), 16),
-	})
+	}.Flat())
 	return nil
 }
 

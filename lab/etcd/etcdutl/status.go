@@ -53,10 +53,10 @@ func (u *utl) runStatus(command *cobra.Command, args []string) error {
 	if err := u.print(as, s.report()); err != nil {
 		return err
 	}
-	u.emit(event.Event{
-		Type: event.File, What: "verified", Path: u.Path(args[0]), Bytes: int64(len(b)),
+	u.emit(event.FileEvent{
+		Action: "verified", Path: u.Path(args[0]), Bytes: int64(len(b)),
 		Rev: f.Revision, Keys: f.Keys, Hash: strconv.FormatUint(uint64(f.Hash), 16),
-	})
+	}.Flat())
 	return nil
 }
 

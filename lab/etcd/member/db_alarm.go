@@ -112,7 +112,7 @@ func (m *machine) applyAlarm(r *api.AlarmRequest, told bool) outcome {
 }
 
 func alarmEvent(what string, a *api.AlarmMember) event.Event {
-	return event.Event{Type: event.Alarm, What: what, Text: alarmNames[a.Alarm], Peer: FormatID(a.MemberID)}
+	return event.AlarmEvent{Action: what, Alarm: alarmNames[a.Alarm], MemberID: FormatID(a.MemberID)}.Flat()
 }
 
 // LostAlarms returns an event that ends each alarm of the exited members, unless a running member or the snapshot in a

@@ -28,7 +28,7 @@ func (m *Member) defragment() (any, error) {
 	m.Log("info", "starting defragment", nil)
 	began := time.Now()
 	file, used := m.machine.store.Size()
-	m.emit(event.Event{Type: event.DB, Member: m.cfg.Name, What: "defragmenting", Bytes: file, Used: used})
+	m.emit(event.DBEvent{Member: m.cfg.Name, Action: "defragmenting", Bytes: file, UsedBytes: used}.Flat())
 	for left := used + defragmentSlice; left > 0; left -= defragmentSlice { // one slice more, to sync and rename the file
 		if err := m.transfer(min(left, defragmentSlice)); err != nil {
 			return nil, err
@@ -39,7 +39,7 @@ func (m *Member) defragment() (any, error) {
 	m.showSize()
 	m.metrics.defragmented(time.Since(began))
 	file, used = m.machine.store.Size()
-	m.emit(event.Event{Type: event.DB, Member: m.cfg.Name, What: "defragmented", Bytes: file, Used: used})
+	m.emit(event.DBEvent{Member: m.cfg.Name, Action: "defragmented", Bytes: file, UsedBytes: used}.Flat())
 	m.Log("info", "finished defragment", nil)
 	return &api.DefragmentResponse{}, nil
 }

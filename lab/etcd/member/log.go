@@ -46,7 +46,7 @@ func (m *Member) line(level, logger, caller, msg string, fields ...attr) {
 		b = appendValue(append(b, ':'), f.value)
 	}
 	b = append(b, '}')
-	m.emit(event.Event{Type: event.Log, Member: m.cfg.Name, State: level, Text: string(b)})
+	m.emit(event.LogEvent{Member: m.cfg.Name, Level: level, Line: string(b)}.Flat())
 }
 
 // appendValue is a value in JSON, without the escapes that only HTML needs.

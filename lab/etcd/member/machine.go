@@ -226,7 +226,7 @@ func (m *machine) carryOut(c *Command, slot *slot, l *raft.Log) outcome {
 			return outcome{err: err}
 		}
 		file, used := m.store.Size()
-		m.emit(event.Event{Type: event.DB, Member: m.name, What: "compacted", Rev: c.Compaction.Revision, Bytes: file, Used: used})
+		m.emit(event.DBEvent{Member: m.name, Action: "compacted", CompactRev: c.Compaction.Revision, Bytes: file, UsedBytes: used}.Flat())
 		return outcome{resp: &api.CompactionResponse{Header: api.Header{Revision: m.store.Rev()}}}
 	}
 	w := m.store.Begin()
@@ -257,9 +257,9 @@ const (
 )
 
 // TellOps emits an event with its changes: as one, or as several if they are too
-// many. Each of these tells in Entries how many there are in all, and in First how
+// many. Each of these tells in Total how many there are in all, and in Offset how
 // many came before its own.
-func TellOps(emit func(event.Event), e event.Event, ops []event.Op) {
+func TellOps(emit func(event.Event), e event.KVEvent, ops []event.Op) {
 	all := len(ops)
 	for {
 		n, bytes := 0, 0
@@ -269,13 +269,13 @@ func TellOps(emit func(event.Event), e event.Event, ops []event.Op) {
 		}
 		e.Ops, ops = ops[:n:n], ops[n:]
 		if n < all {
-			e.Entries = all
+			e.Total = all
 		}
-		emit(e)
+		emit(e.Flat())
 		if len(ops) == 0 {
 			return
 		}
-		e.First += uint64(n)
+		e.Offset += uint64(n)
 	}
 }
 
@@ -288,7 +288,7 @@ func (m *machine) tell(l *raft.Log, rev int64, changes []*mvcc.Revision) {
 	for i, c := range changes {
 		ops[i] = shownOp(c)
 	}
-	TellOps(m.emit, event.Event{Type: event.KV, Index: l.Index, Term: l.Term, Rev: rev}, ops)
+	TellOps(m.emit, event.KVEvent{Index: l.Index, Term: l.Term, Rev: rev}, ops)
 	if m.seen != nil {
 		for _, c := range changes {
 			m.seen(c.KV.Key, c.KV.Value, c.Tombstone)

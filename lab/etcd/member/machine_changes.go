@@ -67,7 +67,7 @@ func (m *machine) grant(r *api.LeaseGrantRequest, told bool) outcome {
 		return outcome{err: err}
 	}
 	if told {
-		m.emit(event.Event{Type: event.Lease, What: "granted", Text: leaseText(r.ID), Seconds: ttl})
+		m.emit(event.LeaseEvent{Action: "granted", LeaseID: leaseText(r.ID), TTLSeconds: ttl}.Flat())
 	}
 	return outcome{resp: &api.LeaseGrantResponse{Header: api.Header{Revision: m.store.Rev()}, ID: r.ID, TTL: ttl}}
 }
@@ -86,7 +86,7 @@ func (m *machine) tellRevoked(c *Command, l *raft.Log, rev int64, keys int) {
 	if c.Expired {
 		what = "expired"
 	}
-	m.emit(event.Event{Type: event.Lease, What: what, Text: leaseText(c.LeaseRevoke.ID), Index: l.Index, Rev: rev, Keys: int64(keys)})
+	m.emit(event.LeaseEvent{Action: what, LeaseID: leaseText(c.LeaseRevoke.ID), Index: l.Index, Rev: rev, DeletedKeys: int64(keys)}.Flat())
 }
 
 // restoreLeases makes leases and what is attached to them anew.

@@ -403,13 +403,13 @@ func (m *Member) failAs(cause event.Cause, level, logger, reason string) {
 func (m *Member) watcher() disk.Watcher {
 	return disk.Watcher{
 		Appended: func(first, last, term uint64) {
-			m.emit(event.Event{Type: event.Append, Member: m.cfg.Name, First: first, Index: last, Term: term, Entries: int(last - first + 1)})
+			m.emit(event.AppendEvent{Member: m.cfg.Name, First: first, Last: last, Term: term, Entries: int(last - first + 1)}.Flat())
 		},
 		Truncated: func(first, last uint64) {
-			m.emit(event.Event{Type: event.Truncate, Member: m.cfg.Name, First: first, Index: last})
+			m.emit(event.TruncateEvent{Member: m.cfg.Name, First: first, Last: last}.Flat())
 		},
 		Compacted: func(first uint64) {
-			m.emit(event.Event{Type: event.Compact, Member: m.cfg.Name, First: first})
+			m.emit(event.CompactEvent{Member: m.cfg.Name, First: first}.Flat())
 			m.tellCompacted(first)
 		},
 		Term: raftObserver{m}.TermChanged,
@@ -421,7 +421,7 @@ func (m *Member) watcher() disk.Watcher {
 					m.cfg.Dir.Annotate(gapKey, []byte{1})
 				}
 			}
-			m.emit(event.Event{Type: event.Snapshot, Member: m.cfg.Name, What: what, Index: s.Meta.Index, Term: s.Meta.Term, Rev: m.machine.store.Rev()})
+			m.emit(event.SnapshotEvent{Member: m.cfg.Name, Action: what, Index: s.Meta.Index, Term: s.Meta.Term, Rev: m.machine.store.Rev()}.Flat())
 			m.tellSnapshot(s.Meta.Index, installed)
 		},
 		Slow: func(took time.Duration) {

@@ -18,16 +18,16 @@ func (m raftObserver) RoleChanged(role raftnode.Role, term uint64) {
 	m.shown.role, m.shown.term = role, term
 	m.shown.Unlock()
 	if !same {
-		m.emit(event.Event{Type: event.Role, Member: m.cfg.Name, Role: string(role), Term: term})
+		m.emit(event.RoleEvent{Member: m.cfg.Name, Role: string(role), Term: term}.Flat())
 	}
 }
 
 func (m raftObserver) TermChanged(term uint64) {
-	m.emit(event.Event{Type: event.Term, Member: m.cfg.Name, Term: term})
+	m.emit(event.TermEvent{Member: m.cfg.Name, Term: term}.Flat())
 }
 
 func (m raftObserver) Voted(candidate, term uint64) {
-	m.emit(event.Event{Type: event.Vote, Member: m.cfg.Name, Term: term, Peer: m.machineOf(candidate)})
+	m.emit(event.VoteEvent{Member: m.cfg.Name, Term: term, Candidate: m.machineOf(candidate)}.Flat())
 }
 
 func (m raftObserver) LeaderChanged(leader, term uint64) {
@@ -35,7 +35,7 @@ func (m raftObserver) LeaderChanged(leader, term uint64) {
 	m.shown.Lock()
 	m.shown.leader = name
 	m.shown.Unlock()
-	m.emit(event.Event{Type: event.Leader, Member: m.cfg.Name, Peer: name, Term: term})
+	m.emit(event.LeaderEvent{Member: m.cfg.Name, Leader: name, Term: term}.Flat())
 }
 
 func (m raftObserver) Logf(level, caller, format string, args ...any) {
@@ -103,7 +103,7 @@ func (m *Member) Poll() {
 	behind := m.shown.applied < commit
 	m.shown.Unlock()
 	if moved {
-		m.emit(event.Event{Type: event.Commit, Member: m.cfg.Name, Index: commit})
+		m.emit(event.CommitEvent{Member: m.cfg.Name, Index: commit}.Flat())
 	}
 	if !behind {
 		m.polled = commit
@@ -130,7 +130,7 @@ func (m *Member) showApplied(index uint64) {
 	m.shown.Unlock()
 	if !again {
 		m.planCommit(index)
-		m.emit(event.Event{Type: event.Apply, Member: m.cfg.Name, Index: index, Rev: m.machine.store.Rev(), Hash: fmt.Sprintf("%08x", m.machine.store.Hash())})
+		m.emit(event.ApplyEvent{Member: m.cfg.Name, Index: index, Rev: m.machine.store.Rev(), Hash: fmt.Sprintf("%08x", m.machine.store.Hash())}.Flat())
 		m.showSize()
 	}
 }
@@ -143,6 +143,6 @@ func (m *Member) showSize() {
 	m.shown.file, m.shown.used = file, used
 	m.shown.Unlock()
 	if !same {
-		m.emit(event.Event{Type: event.DB, Member: m.cfg.Name, Bytes: file, Used: used})
+		m.emit(event.DBEvent{Member: m.cfg.Name, Bytes: file, UsedBytes: used}.Flat())
 	}
 }

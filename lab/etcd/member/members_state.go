@@ -260,18 +260,18 @@ var changeWords = map[uint32]string{
 // membershipEvent tells the membership: the machines that voters and learners
 // run on.
 func (m *machine) membershipEvent(what string, index, term uint64) event.Event {
-	e := event.Event{Type: event.Membership, What: what, Index: index, Term: term}
+	e := event.MembershipEvent{Action: what, Index: index, Term: term}
 	for _, member := range m.roster.list() {
 		name := m.nameOf(ipOf(member.PeerURLs))
 		if member.IsLearner {
 			e.Learners = append(e.Learners, name)
 		} else {
-			e.Members = append(e.Members, name)
+			e.Voters = append(e.Voters, name)
 		}
 	}
-	slices.Sort(e.Members)
+	slices.Sort(e.Voters)
 	slices.Sort(e.Learners)
-	return e
+	return e.Flat()
 }
 
 // ipOf is the address in the first URL.

@@ -249,9 +249,9 @@ func (w *watcher) shown() string { return string(w.in.Key[:min(len(w.in.Key), ke
 func (w *watcher) tell(resp *api.WatchResponse) error {
 	resp.WatchID = w.id
 	if len(resp.Events) > 0 {
-		w.m.emit(event.Event{
-			Type: event.Watch, Member: w.m.cfg.Name, What: "event", Key: w.shown(), Rev: resp.Header.Revision, Entries: len(resp.Events),
-		})
+		w.m.emit(event.WatchEvent{
+			Member: w.m.cfg.Name, Action: "event", Key: w.shown(), Rev: resp.Header.Revision, Events: len(resp.Events),
+		}.Flat())
 	}
 	return w.send(api.Marshal(resp), network.Label{Msg: "reply", Method: "Watch", Key: w.shown(), OK: !resp.Canceled})
 }

@@ -120,7 +120,7 @@ func (s *watchStream) create(r *api.WatchCreateRequest) error {
 	w.id, w.onSynced = id, sync.OnceFunc(func() { close(one.settled) })
 	ctx, cancel := context.WithCancel(s.ctx)
 	one.cancel = cancel
-	m.emit(event.Event{Type: event.Watch, Member: m.cfg.Name, What: "created", Key: w.shown(), End: string(r.RangeEnd), Rev: w.next, Index: uint64(max(0, r.StartRevision))})
+	m.emit(event.WatchEvent{Member: m.cfg.Name, Action: "created", Key: w.shown(), End: string(r.RangeEnd), Rev: w.next, RequestedRev: uint64(max(0, r.StartRevision))}.Flat())
 	if err := w.tell(&api.WatchResponse{Header: created, Created: true}); err != nil {
 		cancel()
 		return err
@@ -170,7 +170,7 @@ func (s *watchStream) run(ctx context.Context, w *watcher, r *api.WatchCreateReq
 	if ctx.Err() != nil && s.ctx.Err() == nil {
 		err, why = errUnwatched, errUnwatched.Error()
 	}
-	s.m.emit(event.Event{Type: event.Watch, Member: s.m.cfg.Name, What: "canceled", Key: w.shown(), Rev: w.next, Why: why})
+	s.m.emit(event.WatchEvent{Member: s.m.cfg.Name, Action: "canceled", Key: w.shown(), Rev: w.next, Reason: why}.Flat())
 	w.onSynced()
 	if err != errUnwatched { // otherwise its ID may already belong to a new watch
 		s.end(w.id)

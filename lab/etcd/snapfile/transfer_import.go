@@ -89,27 +89,27 @@ func (im *Import) Add(raw []byte) ([]byte, error) {
 
 // Describe returns the `import` event of a file.
 func (im *Import) Describe(file []byte, cache *ImportCache) event.Event {
-	e := event.Event{Type: event.Import, Bytes: int64(len(file)), State: "verified"}
+	e := event.ImportEvent{Bytes: int64(len(file)), State: "verified"}
 	f, err := cache.Read(file)
 	if err != nil {
 		e.State, e.Error = "unreadable", err.Error()
-		return e
+		return e.Flat()
 	}
 	if err := cache.Verify(file); errors.Is(err, ErrMissingHash) {
 		e.State, e.Error = "unchecked", err.Error()
 	} else if err != nil {
 		e.State, e.Error = "altered", err.Error()
 	}
-	e.Rev, e.Keys, e.Entries, e.N = f.Latest(), f.Keys, f.Entries, len(f.Auth.Users)
-	e.Of = tooMany(f, len(file))
+	e.Rev, e.Keys, e.Revisions, e.Users = f.Latest(), f.Keys, f.Entries, len(f.Auth.Users)
+	e.TooManyMembers = tooMany(f, len(file))
 	if !im.KeysOnly {
 		var packed limitedBuffer
 		out, _ := gzip.NewWriterLevel(&packed, 4) // the level is valid
 		if f.WriteKeysOnly(out) == nil && out.Close() == nil {
-			e.Text = base64.StdEncoding.EncodeToString(packed)
+			e.KeysOnlyCopy = base64.StdEncoding.EncodeToString(packed)
 		}
 	}
-	return e
+	return e.Flat()
 }
 
 // limitedBuffer fails beyond maxPackedBytes, which stops the compression of a copy that would be discarded.

@@ -27,7 +27,7 @@ type trap struct {
 
 // call is a request that has reached a member.
 type call struct {
-	asked   *event.Event
+	asked   *event.RequestEvent
 	at      int64 // when, in microseconds
 	conn    *connection
 	node    *etcdproc.Node
@@ -133,11 +133,11 @@ func (t *Tunnel) spring(ctx context.Context, c *call, request, response any) boo
 // follow emits held events until a call is released, or its client can no longer get a response. The call's reply event
 // cannot tell that: it precedes the hold of a response, and follows the release of a request.
 func (t *Tunnel) follow(ctx context.Context, c *call, what string, released <-chan struct{}) {
-	e := event.Event{
-		Type: event.Held, ID: c.asked.ID, State: "waiting", What: what,
+	e := event.HeldEvent{
+		ID: c.asked.ID, State: "waiting", Part: what,
 		Member: c.asked.Member, Method: c.asked.Method, Key: c.asked.Key, At: c.at,
 	}
-	t.env.Emit(e)
+	t.env.Emit(e.Flat())
 	select {
 	case <-released:
 	case <-ctx.Done():
@@ -151,9 +151,9 @@ func (t *Tunnel) follow(ctx context.Context, c *call, what string, released <-ch
 	}
 	if e.State = "released"; err != nil {
 		failure := client.ReplyEvent(c.asked, nil, err)
-		e.State, e.Error, e.Why = "lost", failure.Error, failure.Why
+		e.State, e.Error, e.Cause = "lost", failure.Error, failure.Cause
 	}
-	t.env.Emit(e)
+	t.env.Emit(e.Flat())
 }
 
 func (t *trap) catches(request, response any) bool {

@@ -31,13 +31,13 @@ func (t *Tunnel) observer(c *connection, wire *network.Conn, node *etcdproc.Node
 			asked := client.RequestEvent(request)
 			asked.ID, asked.Client, asked.Member = t.env.NextID(), t.env.Host.Name(), node.Name()
 			asked.Method = path.Base(route.Method)
-			t.env.Emit(asked)
+			t.env.Emit(asked.Flat())
 			wire.Announce(network.Label{Msg: "request", Method: asked.Method, Key: asked.Key})
 
 			own := call{asked: &asked, at: t.env.Micros(), conn: c, node: node, process: t.env.Etcd.Process(node)}
 			if t.spring(ctx, &own, request, nil) {
 				if t.env.Etcd.Process(node) != own.process {
-					t.env.Emit(client.ReplyEvent(&asked, nil, context.Canceled))
+					t.env.Emit(client.ReplyEvent(&asked, nil, context.Canceled).Flat())
 					return nil, network.Label{}, context.Canceled
 				}
 				ctx = context.WithoutCancel(ctx) // like a proposal that is already on its way to the leader
@@ -49,7 +49,7 @@ func (t *Tunnel) observer(c *connection, wire *network.Conn, node *etcdproc.Node
 			if err == nil && last != nil && api.Unmarshal(last, response) == nil && t.useLoopback(response) {
 				last = api.Marshal(response)
 			}
-			t.env.Emit(client.ReplyEvent(&asked, response, err))
+			t.env.Emit(client.ReplyEvent(&asked, response, err).Flat())
 			if err == nil {
 				t.spring(ctx, &own, request, response)
 			}

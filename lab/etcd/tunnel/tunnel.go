@@ -259,7 +259,7 @@ func (t *Tunnel) Flush() {
 		open := listening || !reachable
 		if was, known := t.open[node.Name()]; !known || was != open {
 			t.open[node.Name()] = open
-			t.env.Emit(event.Event{Type: event.Port, Member: node.Name(), Port: t.basePort + i + 1, OK: open})
+			t.env.Emit(event.PortEvent{Member: node.Name(), Port: t.basePort + i + 1, Open: open}.Flat())
 		}
 	}
 	t.mu.Lock()
@@ -270,11 +270,11 @@ func (t *Tunnel) Flush() {
 	for _, id := range slices.Sorted(maps.Keys(t.dirty)) {
 		c := t.dirty[id]
 		for piece := range slices.Chunk(c.output, maxEventBytes) {
-			t.env.Emit(event.Event{Type: event.Answer, ID: id, Body: base64.StdEncoding.EncodeToString(piece)})
+			t.env.Emit(event.AnswerEvent{Connection: id, Body: base64.StdEncoding.EncodeToString(piece)}.Flat())
 		}
 		if c.output = nil; c.closed {
 			delete(t.conns, id)
-			t.env.Emit(event.Event{Type: event.Answer, ID: id, State: "closed"})
+			t.env.Emit(event.AnswerEvent{Connection: id, State: "closed"}.Flat())
 		}
 	}
 	clear(t.dirty)

@@ -74,7 +74,7 @@ func (r *Record) Affected(by shell.Author) {
 	r.affected[typed] = by.N != 0
 	r.mu.Unlock()
 	if !told {
-		r.Emit(event.Event{Type: event.Effect, Session: by.Session, N: by.N})
+		r.Emit(event.EffectEvent{Session: by.Session, Command: by.N}.Flat())
 	}
 }
 
@@ -114,10 +114,10 @@ func (r *Record) Add(by shell.Author, host string, what event.Changed, key strin
 	}
 	r.Added()
 	if by.Line != "" {
-		r.Emit(event.Event{
-			Type: event.Change, What: string(what), Member: host, Key: key, Session: by.Session, N: by.N,
-			Text: strings.ToValidUTF8(by.Line[:min(len(by.Line), maxQuotedBytes)], ""),
-		})
+		r.Emit(event.ChangeEvent{
+			Kind: string(what), Machine: host, Subject: key, Session: by.Session, Command: by.N,
+			Line: strings.ToValidUTF8(by.Line[:min(len(by.Line), maxQuotedBytes)], ""),
+		}.Flat())
 	}
 }
 

@@ -584,7 +584,7 @@ func optionsOf(args *[]string) options {
 
 func clearBuiltin(r *runner, p *Process) int {
 	if r.session != nil && p.Terminal {
-		r.session.screen.show(event.Event{Type: event.Clear})
+		r.session.screen.show(event.ClearEvent{}.Flat())
 	}
 	return 0
 }

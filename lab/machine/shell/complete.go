@@ -20,7 +20,7 @@ func (s *Shell) Complete(number int, text string, cursor int) (start int, candid
 		c := one.completion(before)
 		start = len(utf16.Encode([]rune(before[:c.start])))
 		candidates = c.offers()
-		one.screen.show(event.Event{Type: event.Completion, Text: text, Cursor: cursor, Start: start, Offers: candidates})
+		one.screen.show(event.CompletionEvent{Text: text, Cursor: cursor, Start: start, Candidates: candidates}.Flat())
 		return nil
 	})
 	return start, candidates, err

@@ -71,7 +71,7 @@ func (p *Process) HideTyping(hidden bool) {
 		what = "hidden"
 	}
 	p.runner.session.tty.hidden.Store(hidden)
-	p.runner.session.screen.show(event.Event{Type: event.Typing, What: what})
+	p.runner.session.screen.show(event.TypingEvent{Mode: what}.Flat())
 }
 
 // Now returns the time on the wall clock of the host.

@@ -212,7 +212,7 @@ func (r *runner) watchFiles(lasting bool) {
 			}
 			fmt.Fprintf(orDiscard(to), LostOutput+"%s: %s\n", file.Name(), files.Reason(lost))
 			if strict {
-				r.session.screen.show(event.Event{Type: event.Strict, What: "lost", N: n, Text: file.Name()})
+				r.session.screen.show(event.StrictEvent{Kind: "lost", Command: n, Subject: file.Name()}.Flat())
 			}
 		}}
 		if lasting {

@@ -187,7 +187,7 @@ func (s *session) prompt(text string) {
 	s.mu.Lock()
 	dir := s.main.dir
 	s.mu.Unlock()
-	s.screen.show(event.Event{Type: event.Prompt, Text: text, Cwd: dir})
+	s.screen.show(event.PromptEvent{Text: text, Cwd: dir}.Flat())
 }
 
 // print writes something that belongs to no command.
@@ -205,7 +205,7 @@ func (s *session) begin(text, expanded string) int {
 		s.history = slices.Delete(s.history, 0, 1)
 	}
 	s.mu.Unlock()
-	s.screen.show(event.Event{Type: event.Command, N: n, Text: text, Value: expanded})
+	s.screen.show(event.CommandEvent{N: n, Text: text, Expanded: expanded}.Flat())
 	return n
 }
 
@@ -214,7 +214,7 @@ func (s *session) reject(typed string, err error) {
 	n := s.begin(strings.TrimRight(typed, "\n"), "")
 	fmt.Fprintln(s.screen.writer(n, "err"), "sh:", err)
 	s.main.status = 2
-	s.screen.show(event.Event{Type: event.Exit, N: n, Code: 2})
+	s.screen.show(event.ExitEvent{Command: n, Code: 2}.Flat())
 }
 
 // run runs a complete command to its end.
@@ -263,11 +263,11 @@ func (s *session) run(text, source string, file *syntax.File) {
 }
 
 func (s *session) ended(n int, r *runner) {
-	exit := event.Event{Type: event.Exit, N: n, Code: r.status}
+	exit := event.ExitEvent{Command: n, Code: r.status}
 	if r.flow.exit && len(s.outer) == 0 {
-		exit.What = "logout"
+		exit.Kind = "logout"
 	}
-	s.screen.show(exit)
+	s.screen.show(exit.Flat())
 	switch {
 	case r.flow.exit && len(s.outer) > 0:
 		s.change(true)

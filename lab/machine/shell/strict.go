@@ -27,7 +27,7 @@ const (
 func (s *Shell) Strict(number int) error {
 	return s.with(number, func(one *session) error {
 		one.strict.Store(true)
-		one.screen.show(event.Event{Type: event.Strict, What: "on"})
+		one.screen.show(event.StrictEvent{Kind: "on"}.Flat())
 		return nil
 	})
 }
@@ -55,7 +55,7 @@ func (r *runner) reportFailure(st *syntax.Stmt) {
 	}
 	text := r.textOf(st)
 	if r.handling == unhandled || r.status == 127 || r.status == 2 && strings.HasPrefix(strings.TrimLeft(text, "! "), "lab ") {
-		r.report(event.Event{What: "failed", Code: r.status, Text: text})
+		r.report(event.StrictEvent{Kind: "failed", Code: r.status, Subject: text})
 	}
 }
 
@@ -66,7 +66,7 @@ func (p *Process) Misused() {
 		p.runner.traced.misused.Store(true)
 	}
 	if p.Strict() {
-		p.runner.report(event.Event{What: "misused", Text: quoteAll(p.Args)})
+		p.runner.report(event.StrictEvent{Kind: "misused", Subject: quoteAll(p.Args)})
 	}
 }
 
@@ -78,22 +78,22 @@ func (s *session) reportTrap(n int) {
 		set = set || r.traps["EXIT"] != ""
 	}
 	if set && s.strict.Load() {
-		s.screen.show(event.Event{Type: event.Strict, What: "trap", N: n})
+		s.screen.show(event.StrictEvent{Kind: "trap", Command: n}.Flat())
 	}
 }
 
 // reportLimit is called after a job. A limit ends it without a failed statement.
 func (r *runner) reportLimit(j *job) {
 	if r.strict() && errors.As(context.Cause(j.group.ctx), new(*limitError)) {
-		r.report(event.Event{What: "failed", Code: codeExceeded, Text: j.text})
+		r.report(event.StrictEvent{Kind: "failed", Code: codeExceeded, Subject: j.text})
 	}
 }
 
 // pending reports work that continues after its command, until done is called.
 func (r *runner) pending(what, text string) (done func()) {
 	one, id := r.session, r.session.pendings.Add(1)
-	r.report(event.Event{What: what, ID: id, Text: text})
-	return func() { one.screen.show(event.Event{Type: event.Strict, What: "done", ID: id}) }
+	r.report(event.StrictEvent{Kind: what, Pending: id, Subject: text})
+	return func() { one.screen.show(event.StrictEvent{Kind: "done", Pending: id}.Flat()) }
 }
 
 // Arm tells a strict terminal that the command has prepared a fault, which has not happened while waiting returns true.
@@ -112,7 +112,7 @@ func (p *Process) Arm(waiting func() bool) {
 	})
 }
 
-func (r *runner) report(e event.Event) {
-	e.Type, e.N = event.Strict, r.author.N
-	r.session.screen.show(e)
+func (r *runner) report(e event.StrictEvent) {
+	e.Command = r.author.N
+	r.session.screen.show(e.Flat())
 }

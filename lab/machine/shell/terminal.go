@@ -69,7 +69,7 @@ func cut(text []byte, n int) int {
 func (s *screen) piece(n int) {
 	text := strings.ToValidUTF8(string(s.held[:n]), "\uFFFD")
 	s.held = append(s.held[:0], s.held[n:]...)
-	s.emit(event.Event{Type: event.Output, Session: s.session, N: s.n, Stream: s.stream, Text: text})
+	s.emit(event.OutputEvent{Session: s.session, Command: s.n, Stream: s.stream, Text: text}.Flat())
 }
 
 func (s *screen) flush() {
@@ -198,7 +198,7 @@ func (t *tty) read(ctx context.Context) (key, error) {
 	empty := len(t.queue) == 0
 	t.mu.Unlock()
 	if empty && ctx.Err() == nil {
-		t.screen.show(event.Event{Type: event.Read})
+		t.screen.show(event.ReadEvent{}.Flat())
 	}
 	return t.next(ctx)
 }
@@ -228,7 +228,7 @@ func (k *keyboard) Read(p []byte) (int, error) {
 			return 0, nil
 		}
 		if !k.tty.hidden.Load() {
-			k.tty.screen.show(event.Event{Type: event.Stdin, Text: typed.text})
+			k.tty.screen.show(event.StdinEvent{Text: typed.text}.Flat())
 		}
 		k.rest = []byte(typed.text + "\n")
 	}

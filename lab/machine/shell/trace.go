@@ -23,8 +23,8 @@ type trace struct {
 	stopped atomic.Bool // the statement during which ctx ended has been reported
 
 	mu      sync.Mutex
-	report  func(event.Event) // nil once the script has ended
-	output  []byte            // the end of both streams
+	report  func(event.ScriptEvent) // nil once the script has ended
+	output  []byte                  // the end of both streams
 	written int
 }
 
@@ -40,7 +40,7 @@ type tracedStatement struct {
 
 // RunTraced is Run, and also reports a script event for each failure that the script does not handle. A command inside
 // ssh or another script is reported before the command that ran it, with the same line.
-func (s *Shell) RunTraced(ctx context.Context, script string, stdio Stdio, report func(event.Event)) int {
+func (s *Shell) RunTraced(ctx context.Context, script string, stdio Stdio, report func(event.ScriptEvent)) int {
 	t := &trace{script: script, ctx: ctx, report: report}
 	stdio.Out, stdio.Err = io.MultiWriter(orDiscard(stdio.Out), t), io.MultiWriter(orDiscard(stdio.Err), t)
 	code := s.run(ctx, script, stdio, &tracedStatement{trace: t, line: 1})
@@ -110,9 +110,9 @@ func (t *tracedStatement) fail(state, command string, code int) {
 	t.mu.Unlock()
 	if report != nil {
 		command, _, _ = strings.Cut(command, "\n")
-		report(event.Event{
-			Type: event.Script, State: state, Body: t.script, N: t.line, Value: strings.TrimRight(command, "; "),
-			Code: code, Text: strings.ToValidUTF8(output, ""),
+		report(event.ScriptEvent{
+			Failure: state, Script: t.script, Line: t.line, Command: strings.TrimRight(command, "; "),
+			Code: code, Output: strings.ToValidUTF8(output, ""),
 		})
 	}
 }

@@ -64,22 +64,22 @@ func (r *runner) edit(p *Process, e *ex) int {
 	atTerminal := r.session != nil && r.fds[0].terminal
 	show := func(err error) {
 		if text := e.text(); len(text) <= maxEdited {
-			shown := event.Event{Type: event.Edit, What: p.Args[0], Path: e.name, Text: text}
+			shown := event.EditEvent{Editor: p.Args[0], Path: e.name, Text: text}
 			if err != nil {
 				shown.Error = err.Error()
 			}
-			r.session.screen.show(shown)
+			r.session.screen.show(shown.Flat())
 		}
 	}
 	if atTerminal {
 		show(nil)
 		opened := e.saved
 		defer func() {
-			ended := event.Event{Type: event.Edit}
+			ended := event.EditEvent{}
 			if text := (&ex{lines: e.saved}).text(); !slices.Equal(opened, e.saved) && len(text) <= maxEdited {
-				ended.Key, ended.Value = e.name, text
+				ended.ChangedPath, ended.ChangedText = e.name, text
 			}
-			r.session.screen.show(ended)
+			r.session.screen.show(ended.Flat())
 		}()
 	}
 	input := lineReader{raw: true, end: '\n', most: MaxValueBytes + 1}

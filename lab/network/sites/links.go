@@ -94,15 +94,15 @@ func (m *Map) Refresh() {
 func (m *Map) announce() {
 	names := m.Names()
 	for _, site := range names {
-		e := event.Event{Type: event.Site, What: site, Members: m.Machines(site), State: "on"}
+		e := event.SiteEvent{Site: site, Machines: m.Machines(site), State: "on"}
 		if m.Off(site) {
 			e.State = "off"
 		}
-		m.emitChanged(between(site, ""), e)
+		m.emitChanged(between(site, ""), e.Flat())
 	}
 	for i, a := range names {
 		for _, b := range names[i:] {
-			e := event.Event{Type: event.Route, From: a, To: b, LatencyMicros: m.RoundTrip(a, b).Microseconds(), State: "up"}
+			e := event.RouteEvent{From: a, To: b, RoundTripMicros: m.RoundTrip(a, b).Microseconds(), State: "up"}
 			if m.Cut(a, b) {
 				e.State = "cut"
 			} else if a != b {
@@ -110,7 +110,7 @@ func (m *Map) announce() {
 				m.isolated[a], m.isolated[b] = false, false
 				m.mu.Unlock()
 			}
-			m.emitChanged(between(a, b), e)
+			m.emitChanged(between(a, b), e.Flat())
 		}
 	}
 }

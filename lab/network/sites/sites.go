@@ -197,7 +197,7 @@ func (m *Map) forget(site string) {
 		return slices.Contains(r.Between, site)
 	})
 	m.mu.Unlock()
-	m.env.Emit(event.Event{Type: event.Site, What: site})
+	m.env.Emit(event.SiteEvent{Site: site}.Flat())
 }
 
 // SetRoundTrip sets the round trip between two sites. Empty names select every pair that has none of its own.

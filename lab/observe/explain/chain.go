@@ -119,10 +119,10 @@ func (c cause) sentence(again bool) string {
 
 // chain is an explanation under construction.
 type chain struct {
-	sentences []event.Event
-	changes   []event.Event // see listChanges; they follow all other sentences
-	causes    []cause       // those that it blames
-	mentioned []cause       // those that it blames or notes
+	sentences []event.WhyEvent
+	changes   []event.WhyEvent // see listChanges; they follow all other sentences
+	causes    []cause          // those that it blames
+	mentioned []cause          // those that it blames or notes
 	told      []*telling
 	narrow    bool // the cluster works, but the client has the endpoints of only some members
 }
@@ -138,11 +138,11 @@ type telling struct {
 // say adds a sentence, unless the chain has it already.
 func (c *chain) say(role, lesson string, where evidence, format string, args ...any) {
 	text := fmt.Sprintf(format, args...)
-	if slices.ContainsFunc(c.sentences, func(e event.Event) bool { return e.Text == text }) {
+	if slices.ContainsFunc(c.sentences, func(e event.WhyEvent) bool { return e.Text == text }) {
 		return
 	}
-	c.sentences = append(c.sentences, event.Event{
-		State: role, Text: text, Path: lesson, Member: where.member, What: where.what, Key: where.key, At: where.at,
+	c.sentences = append(c.sentences, event.WhyEvent{
+		Role: role, Text: text, Lesson: lesson, Member: where.member, Panel: where.what, Locator: where.key, At: where.at,
 	})
 }
 
@@ -192,7 +192,7 @@ func (c *chain) mention(role string, one cause) (isNew bool) {
 		return true
 	}
 	if c.told = append(c.told, t); role == roleCause {
-		c.sentences[t.index].Why, c.sentences[t.index].Value = one.kind, one.by.Line
+		c.sentences[t.index].Kind, c.sentences[t.index].CausedBy = one.kind, one.by.Line
 	}
 	return true
 }
@@ -202,7 +202,7 @@ func (c *chain) mention(role string, one cause) (isNew bool) {
 func (c *chain) merge(role string, one cause) bool {
 	t := find(c.told, func(t *telling) bool {
 		overlaps := t.ended == 0 && one.ended == 0 || max(t.at, one.at) <= min(t.ended, one.ended)
-		return t.several == one.several && t.by == one.by && overlaps && c.sentences[t.index].State == role
+		return t.several == one.several && t.by == one.by && overlaps && c.sentences[t.index].Role == role
 	})
 	if t == nil || one.several == "" || one.by.Line == "" {
 		return false
@@ -263,4 +263,4 @@ func size(bytes int64) string {
 }
 
 // all returns the sentences of a chain, followed by its list of changes.
-func (c *chain) all() []event.Event { return slices.Concat(c.sentences, c.changes) }
+func (c *chain) all() []event.WhyEvent { return slices.Concat(c.sentences, c.changes) }

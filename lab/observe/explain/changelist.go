@@ -56,7 +56,7 @@ func (x *Explainer) listChanges(c *chain, cmd *command) {
 			heading = "Before that, you changed:"
 		}
 		if i == 0 || one.earlier != deeds[i-1].earlier {
-			list.sentences = append(list.sentences, event.Event{State: roleFact, Text: heading, What: "terminal"})
+			list.sentences = append(list.sentences, event.WhyEvent{Role: roleFact, Text: heading, Panel: "terminal"})
 		}
 		list.sentences = append(list.sentences, one.sentence())
 	}
@@ -176,7 +176,7 @@ func addToDeeds(deeds []*deed, entry changes.Entry, how closeness, earlier bool)
 	return deeds
 }
 
-func (d *deed) sentence() event.Event {
+func (d *deed) sentence() event.WhyEvent {
 	var details []string
 	all := slices.Concat(d.entries, d.others)
 	for _, entry := range d.entries {
@@ -190,8 +190,8 @@ func (d *deed) sentence() event.Event {
 	if more := len(details) - maxDetails; more > 0 {
 		details = append(details[:maxDetails], "made "+readable.Count(more, "more change"))
 	}
-	sentence := event.Event{
-		State: roleFact, Why: kindChange, Value: d.by.Line, What: "terminal", At: d.at,
+	sentence := event.WhyEvent{
+		Role: roleFact, Kind: kindChange, CausedBy: d.by.Line, Panel: "terminal", At: d.at,
 		Text: fmt.Sprintf("At %s, %s %s.", readable.Clock(d.at), d.by.quoted(), strings.Join(details, "; ")),
 	}
 	if host := d.entries[0].Host; host != recording.Workstation {

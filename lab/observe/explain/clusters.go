@@ -96,7 +96,7 @@ func (s *survey) tellClusters() {
 	}
 	if slices.Sort(groups); !slices.Equal(groups, s.toldClusters) {
 		s.toldClusters = groups
-		s.Emit([]event.Event{{Type: event.Clusters, Members: groups}})
+		s.Emit([]event.Event{event.ClustersEvent{Clusters: groups}.Flat()})
 	}
 }
 

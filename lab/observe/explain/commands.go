@@ -246,7 +246,7 @@ func (u *Use) End(exit int) int {
 		u.explained = c
 		t.trouble, t.at, t.unknown = c, s.now, find(suspects, (*call).mayHaveWritten)
 		for i := range c.sentences {
-			if c.sentences[i].What != "terminal" { // LineEnded knows when that has the output
+			if c.sentences[i].Panel != "terminal" { // LineEnded knows when that has the output
 				c.sentences[i].At = cmp.Or(c.sentences[i].At, s.now)
 			}
 		}
@@ -330,7 +330,7 @@ func (x *Explainer) answer(by shell.Author) (c *chain, n int) {
 		if cmd := t.lastCommand(by); cmd != nil && cmd.isWorthAList() {
 			x.listChanges(state, cmd)
 			c.changes = state.changes
-			if len(c.changes) > 0 && len(state.mentioned) == 0 && state.sentences[0].State == roleHealthy {
+			if len(c.changes) > 0 && len(state.mentioned) == 0 && state.sentences[0].Role == roleHealthy {
 				c.sentences = state.sentences[:1] // the rest would only push the list out of sight
 			}
 		}

@@ -74,7 +74,7 @@ func dependenciesOf(cmd *command, c *chain) *dependencies {
 		}
 	}
 	for _, sentence := range c.sentences {
-		if sentence.State != roleHealthy {
+		if sentence.Role != roleHealthy {
 			d.reported += "\n" + sentence.Text
 			d.machines = append(d.machines, sentence.Member)
 		}

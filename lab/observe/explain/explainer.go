@@ -238,17 +238,19 @@ func (x *Explainer) emit(c *chain, verb string, session, index int) {
 		return
 	}
 	x.explanations++
-	events := c.all()
-	for i := range events {
-		e := &events[i]
-		e.Type, e.ID, e.N, e.Of, e.Verb = event.Why, x.explanations, i+1, len(events), verb
-		e.Session, e.Index, e.Granted = session, uint64(index), x.rules.Hint
-		if e.What == "" || e.What == "chart" && !x.Monitored() {
-			e.What, e.Key = "diagram", ""
+	sentences := c.all()
+	events := make([]event.Event, len(sentences))
+	for i, e := range sentences {
+		e.Explanation, e.N, e.Of, e.Trigger = x.explanations, i+1, len(sentences), verb
+		e.Session, e.Command, e.IsHint = session, uint64(index), x.rules.Hint
+		if e.Panel == "" || e.Panel == "chart" && !x.Monitored() {
+			e.Panel, e.Locator = "diagram", ""
 		}
 		e.At = cmp.Or(e.At, x.Micros())
 		if x.rules.Refused {
-			e.Type = event.Review
+			events[i] = event.ReviewEvent(e).Flat()
+		} else {
+			events[i] = e.Flat()
 		}
 	}
 	x.Emit(events)
@@ -269,15 +271,15 @@ func (x *Explainer) Ask(by shell.Author) (string, error) {
 			text.WriteString("This exercise has a hidden fault, so lab why counts as a hint.\n\n")
 		}
 		x.hinted = true
-		x.Emit([]event.Event{{Type: event.Hint, Step: "why"}})
+		x.Emit([]event.Event{event.HintEvent{Step: "why"}.Flat()})
 	}
 	c, index := x.answer(by)
 	x.emit(c, "asked", by.Session, index)
 	var lessons []string
 	for _, s := range c.all() {
 		text.WriteString(s.Text + "\n")
-		if s.Path != "" && s.State != roleSymptom && !slices.Contains(lessons, s.Path) {
-			lessons = append(lessons, s.Path)
+		if s.Lesson != "" && s.Role != roleSymptom && !slices.Contains(lessons, s.Lesson) {
+			lessons = append(lessons, s.Lesson)
 		}
 	}
 	if len(lessons) > 0 {

@@ -22,7 +22,7 @@ func (s *survey) outage() *chain {
 	if noLeader {
 		c.say(roleSymptom, onQuorum, evidence{}, "etcd has no working leader, so it cannot accept writes.")
 		if !slices.ContainsFunc(s.running(), func(one *seat) bool { return len(s.reach(one)) >= s.quorum() }) {
-			c.sentences[len(c.sentences)-1].Why = "quorum-lost"
+			c.sentences[len(c.sentences)-1].Kind = "quorum-lost"
 		}
 		s.whyNoLeader(c)
 	} else if !noAPI {
@@ -96,7 +96,7 @@ func (s *survey) state(broken []string) *chain {
 		c.say(roleSymptom, onHealth, evidence{member: leader.name}, "There is a problem, but it is not the quorum: %s is "+
 			"the leader, and %s.", leader.name, s.attendance(leader))
 	}
-	if c.sentences[0].State == roleHealthy {
+	if c.sentences[0].Role == roleHealthy {
 		s.sayTolerance(c, leader)
 	}
 	c.sentences = append(c.sentences, wrong.sentences...)

@@ -76,14 +76,14 @@ func (i *Inspector) runScript(ctx context.Context, sh *shell.Shell, script strin
 	if i.Trace == nil {
 		return sh.Run(ctx, script, stdio)
 	}
-	var last atomic.Pointer[event.Event]
-	code := sh.RunTraced(ctx, script, stdio, func(e event.Event) { last.Store(&e) })
-	result := event.Event{Type: event.Script, Body: script, OK: code == 0 && ctx.Err() == nil}
+	var last atomic.Pointer[event.ScriptEvent]
+	code := sh.RunTraced(ctx, script, stdio, func(e event.ScriptEvent) { last.Store(&e) })
+	result := event.ScriptEvent{Script: script, OK: code == 0 && ctx.Err() == nil}
 	if failed := last.Load(); failed != nil && !result.OK {
 		result = *failed
 	}
-	result.What = "check"
-	i.Trace(result)
+	result.Source = "check"
+	i.Trace(result.Flat())
 	return code
 }
 

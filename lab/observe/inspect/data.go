@@ -100,7 +100,7 @@ func (i *Inspector) DataViolations(mayChange, mayDelete []string) (violations []
 			violations = append(violations, shorten(text, maxMessageRunes))
 			if i.Trace != nil {
 				changed := compare(was, is, []string{name}, nil) == ""
-				i.Trace(event.Event{Type: event.Script, What: "allow", Key: name, OK: changed})
+				i.Trace(event.ScriptEvent{Source: "allow", Subject: name, OK: changed}.Flat())
 			}
 		}
 	}

@@ -64,8 +64,8 @@ func (m *Monitor) evaluate() {
 }
 
 func (m *Monitor) announce(a Alert, state string) {
-	m.emit(event.Event{
-		Type: event.Alert, What: a.Name, State: state, Why: a.Severity, Text: a.Description,
-		Member: a.Member, Peer: a.peer, Key: a.Method,
-	})
+	m.emit(event.AlertEvent{
+		Name: a.Name, State: state, Severity: a.Severity, Description: a.Description,
+		Member: a.Member, Peer: a.peer, Method: a.Method,
+	}.Flat())
 }

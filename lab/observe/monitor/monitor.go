@@ -52,7 +52,7 @@ func (m *Monitor) Record(scrapes []Scrape) {
 		t.store(m.now, s)
 		reading := t.read(s.Error)
 		t.readings = append(t.readings[max(0, len(t.readings)+1-retainedReadings):], reading)
-		m.emit(event.Event{Type: event.Scrape, Member: t.name, OK: t.up, Error: s.Error, Text: reading.encode()})
+		m.emit(event.ScrapeEvent{Member: t.name, OK: t.up, Error: s.Error, Values: reading.encode()}.Flat())
 		targets[i] = t
 	}
 	m.targets = targets

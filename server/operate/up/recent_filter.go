@@ -144,11 +144,11 @@ func (f *filter) reply(line []byte) {
 func (f *filter) caught(e *event.Event) {
 	switch {
 	case e.State == "waiting":
-		f.request(encode(&event.Event{T: e.At, Type: event.Request, ID: e.ID, Member: e.Member, Method: e.Method, Key: e.Key}))
+		f.request(encodeAt(e.At, event.RequestEvent{ID: e.ID, Member: e.Member, Method: e.Method, Key: e.Key}.Flat()))
 	case e.State == "lost":
-		f.reply(encode(&event.Event{
-			T: e.T, Type: event.Reply, ID: e.ID, Member: e.Member, Method: e.Method, Error: e.Error, Why: e.Why, Unknown: true,
-		}))
+		f.reply(encodeAt(e.T, event.ReplyEvent{
+			ID: e.ID, Member: e.Member, Method: e.Method, Error: e.Error, Cause: e.Why, Unknown: true,
+		}.Flat()))
 		if len(f.lost) == maxRequests {
 			clear(f.lost)
 		}

@@ -62,7 +62,7 @@ func (k *keys) see(line []byte, keep func([]byte)) {
 	if e.What == "state" && e.First == 0 {
 		clear(k.known)
 		clear(k.changed)
-		keep(encode(&event.Event{T: e.T, Type: event.KV, What: e.What}))
+		keep(encodeAt(e.T, event.KVEvent{Kind: e.What}.Flat()))
 	}
 	k.rev = e.Rev
 	for _, op := range e.Ops {
@@ -88,7 +88,7 @@ func (k *keys) flush(now int64, keep func([]byte)) {
 		if left--; left < 0 {
 			break
 		}
-		keep(encode(&event.Event{T: now, Type: event.KV, Ops: []event.Op{op}}))
+		keep(encodeAt(now, event.KVEvent{Ops: []event.Op{op}}.Flat()))
 		delete(k.changed, key)
 		k.known[key] = true
 		if op.Op == "delete" {
@@ -96,7 +96,7 @@ func (k *keys) flush(now int64, keep func([]byte)) {
 		}
 	}
 	if k.rev != 0 {
-		keep(encode(&event.Event{T: now, Type: event.KV, Rev: k.rev}))
+		keep(encodeAt(now, event.KVEvent{Rev: k.rev}.Flat()))
 		k.rev = 0
 	}
 }

@@ -58,6 +58,11 @@ func encode(e *event.Event) []byte {
 	return line
 }
 
+func encodeAt(micros int64, e event.Event) []byte {
+	e.T = micros
+	return encode(&e)
+}
+
 // withShortKey returns a copy of a line whose key, if it has one, is of bounded size.
 func withShortKey(line []byte) []byte {
 	if len(line) <= maxKeyBytes || !bytes.Contains(line, []byte(`"key":"`)) {
