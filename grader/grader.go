@@ -224,9 +224,6 @@ func (g *Grader) compileCredit(s *step) error {
 	return nil
 }
 
-// Model is the model the grader judges.
-func (g *Grader) Model() *condition.Model { return g.model }
-
 // Done tells whether the verdict has been given.
 func (g *Grader) Done() bool { return g.done }
 

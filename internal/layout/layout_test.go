@@ -244,3 +244,22 @@ func TestManySitesGetFewLeaders(t *testing.T) {
 		t.Errorf("got %v, want both ends, the remote d and the central e", got)
 	}
 }
+
+// Run tests a layout. It calls run for each batch of trials, and expects their measurements in the same order.
+func Run(l Layout, run func([]Trial) ([][]Measurement, error)) (*Report, error) {
+	var results [][]Measurement
+	for {
+		p, err := Test(l, results)
+		if err != nil {
+			return nil, err
+		}
+		if len(p.Trials) == 0 {
+			return p.Report, nil
+		}
+		batch, err := run(p.Trials)
+		if err != nil {
+			return nil, err
+		}
+		results = append(results, batch...)
+	}
+}

@@ -39,25 +39,6 @@ type Progress struct {
 	Report *Report `json:"report"`
 }
 
-// Run tests a layout. It calls run for each batch of trials, and expects their measurements in the same order.
-func Run(l Layout, run func([]Trial) ([][]Measurement, error)) (*Report, error) {
-	var results [][]Measurement
-	for {
-		p, err := Test(l, results)
-		if err != nil {
-			return nil, err
-		}
-		if len(p.Trials) == 0 {
-			return p.Report, nil
-		}
-		batch, err := run(p.Trials)
-		if err != nil {
-			return nil, err
-		}
-		results = append(results, batch...)
-	}
-}
-
 // Test returns the trials that are still to be run, and the report so far. results is indexed by [Trial.ID], and is nil
 // where a trial is pending. The error for an invalid layout is [Problems].
 //

@@ -25,10 +25,6 @@ func (w *World) JudgeWhy(brokenRules func() []string) { w.why.Judge(brokenRules)
 // Why emits the explanation that a use of `lab why` asks for, and returns it as text.
 func (w *World) Why(by shell.Author) (string, error) { return w.why.Ask(by) }
 
-// Explanation returns the present causes as sentences, for feedback. It is empty if nothing is wrong, and in an exam.
-// With a hidden fault, it has only the causes that the learner made. Do not call it from an observer.
-func (w *World) Explanation() string { return w.why.Feedback(WhyGoal{}) }
-
 // WhyGoal describes what a check has found unmet.
 type WhyGoal = explain.Goal
 

@@ -7,10 +7,9 @@ import (
 	"time"
 
 	"quorumlab/internal/etcdversion"
-	"quorumlab/lab/etcd/etcdutl"
 )
 
-// These methods control members and machines, for labctl.World and etcdutl.Restorer.
+// These methods control members and machines, for labctl.World.
 
 // Kill kills a member's process (SIGKILL).
 func (w *World) Kill(name string) error { return w.etcd.Kill(name) }
@@ -68,20 +67,6 @@ func (w *World) MountVolume(name string) error { return w.etcd.MountVolume(name)
 func (w *World) SetTimeout(name string, d time.Duration) (time.Duration, error) {
 	return w.etcd.SetTimeout(name, d)
 }
-
-// RestoreDataDir implements etcdutl.Restorer.
-func (w *World) RestoreDataDir(path string, plan etcdutl.RestorePlan) error {
-	return w.etcd.Restore(path, plan, 0)
-}
-
-// Defragmented implements etcdutl.Restorer.
-func (w *World) Defragmented(path string) { w.etcd.Defragmented(path) }
-
-// DataDirExists implements etcdutl.Restorer.
-func (w *World) DataDirExists(path string) bool { return w.etcd.DataDirExists(path) }
-
-// Locked implements etcdutl.Restorer.
-func (w *World) Locked(file string) bool { return w.etcd.Locked(file) }
 
 // Computers implements labctl.World.
 func (w *World) Computers() []string { return w.fleet.Names() }

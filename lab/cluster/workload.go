@@ -15,12 +15,12 @@ import (
 // ConfigMap, and remembers which writes were acknowledged, so it notices when the cluster loses one.
 
 const (
-	interval = time.Second
-	minPause = 10 * time.Millisecond // lets a closed connection end before the next request
-	timeout  = 5 * time.Second
+	orderInterval = time.Second
+	minOrderPause = 10 * time.Millisecond // lets a closed connection end before the next request
+	orderTimeout  = 5 * time.Second
 
-	collection = "/api/v1/namespaces/shop/configmaps"
-	name       = "orders"
+	ordersCollection = "/api/v1/namespaces/shop/configmaps"
+	ordersName       = "orders"
 )
 
 // workloadAPI is a connection that dials again after Close.
@@ -40,10 +40,10 @@ func runWorkload(api workloadAPI, emit func(event.Event)) {
 	w := &workload{api: api}
 	for n := 1; ; n++ {
 		start := time.Now()
-		ctx, cancel := context.WithTimeout(context.Background(), timeout)
+		ctx, cancel := context.WithTimeout(context.Background(), orderTimeout)
 		err := w.place(ctx, n)
 		if err != nil && ctx.Err() != nil {
-			err = event.CauseTimeout.Wrap(fmt.Errorf("no response within %v", timeout))
+			err = event.CauseTimeout.Wrap(fmt.Errorf("no response within %v", orderTimeout))
 		}
 		cancel()
 		result := event.WorkloadEvent{
@@ -54,23 +54,23 @@ func runWorkload(api workloadAPI, emit func(event.Event)) {
 			api.Close() // a load balancer may choose a healthier server next time
 		}
 		emit(result.Flat())
-		time.Sleep(max(minPause, time.Until(start.Add(interval))))
+		time.Sleep(max(minOrderPause, time.Until(start.Add(orderInterval))))
 	}
 }
 
 // place adds an order with a read and a conditional write.
 func (w *workload) place(ctx context.Context, n int) error {
-	write := rest.Request{Method: "PUT", Path: collection + "/" + name, Type: "application/json"}
+	write := rest.Request{Method: "PUT", Path: ordersCollection + "/" + ordersName, Type: "application/json"}
 	stored, err := w.ask(ctx, &rest.Request{Method: "GET", Path: write.Path})
 	if status, ok := errors.AsType[*object.Status](err); ok && status.Code == 404 {
-		write.Method, write.Path = "POST", collection
-		stored = object.Object{"apiVersion": "v1", "kind": "ConfigMap", "metadata": object.Map{"name": name}}
+		write.Method, write.Path = "POST", ordersCollection
+		stored = object.Object{"apiVersion": "v1", "kind": "ConfigMap", "metadata": object.Map{"name": ordersName}}
 	} else if err != nil {
 		return err
 	}
-	found := parseOrders(stored.Text("data", name))
+	found := parseOrders(stored.Text("data", ordersName))
 	w.lost = w.acked.countMissing(found)
-	stored.Set(found.add(n).String(), "data", name)
+	stored.Set(found.add(n).String(), "data", ordersName)
 	write.Body = stored.Encode()
 	if _, err := w.ask(ctx, &write); err != nil {
 		return err

@@ -247,43 +247,38 @@ func (w *World) nextRequest() uint64 {
 type tap struct{ w *World }
 
 func (t tap) Sent(id uint64, from, to string, l network.Label) {
-	w := t.w
-	w.emitting.Lock()
-	defer w.emitting.Unlock()
+	t.w.emitting.Lock()
+	defer t.w.emitting.Unlock()
 	e := event.SendEvent{
 		ID: id, From: from, To: to, Kind: l.Msg, Method: l.Method, Key: l.Key,
 		Term: l.Term, Index: l.Index, LogTerm: l.LogTerm, Entries: l.Entries, Commit: l.Commit,
 		Granted: l.Granted, OK: l.OK, Bytes: l.Bytes,
 	}
-	w.buf = e.Append(w.buf[:0], w.micros())
-	w.sink(w.buf)
+	t.write(e.Append(t.w.buf[:0], t.w.micros()))
 }
 
 func (t tap) Delivered(id uint64) {
-	w := t.w
-	w.emitting.Lock()
-	defer w.emitting.Unlock()
-	e := event.DeliverEvent{ID: id}
-	w.buf = e.Append(w.buf[:0], w.micros())
-	w.sink(w.buf)
+	t.w.emitting.Lock()
+	defer t.w.emitting.Unlock()
+	t.write((&event.DeliverEvent{ID: id}).Append(t.w.buf[:0], t.w.micros()))
 }
 
 func (t tap) Dropped(id uint64, why string) {
-	w := t.w
-	w.emitting.Lock()
-	defer w.emitting.Unlock()
-	e := event.DropEvent{ID: id, Reason: why}
-	w.buf = e.Append(w.buf[:0], w.micros())
-	w.sink(w.buf)
+	t.w.emitting.Lock()
+	defer t.w.emitting.Unlock()
+	t.write((&event.DropEvent{ID: id, Reason: why}).Append(t.w.buf[:0], t.w.micros()))
 }
 
 func (t tap) Resent(id uint64) {
-	w := t.w
-	w.emitting.Lock()
-	defer w.emitting.Unlock()
-	e := event.ResendEvent{ID: id}
-	w.buf = e.Append(w.buf[:0], w.micros())
-	w.sink(w.buf)
+	t.w.emitting.Lock()
+	defer t.w.emitting.Unlock()
+	t.write((&event.ResendEvent{ID: id}).Append(t.w.buf[:0], t.w.micros()))
+}
+
+// write emits a line, and keeps its buffer for the next one. The caller holds the lock.
+func (t tap) write(line []byte) {
+	t.w.buf = line
+	t.w.sink(line)
 }
 
 // Delayed tells that a message will arrive later, as somebody wished.

@@ -1,13 +1,5 @@
 package network
 
-// Attach leaves a value at the other end of the connection, for [Conn.Attached]. Call it before the first Write.
-// A server that looks as soon as it accepts can miss the value, unless you use [Host.DialAttached].
-func (c *Conn) Attach(value any) {
-	c.host.net.mu.Lock()
-	defer c.host.net.mu.Unlock()
-	c.peer.attached = value
-}
-
 // Attached returns what the other end has attached, or nil.
 func (c *Conn) Attached() any {
 	c.host.net.mu.Lock()

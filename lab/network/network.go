@@ -281,13 +281,6 @@ func (h *Host) Blocked(port int) bool {
 	return h.blocked[port]
 }
 
-// Paused reports whether the process is paused.
-func (h *Host) Paused() bool {
-	h.net.mu.Lock()
-	defer h.net.mu.Unlock()
-	return h.paused
-}
-
 // WaitWhilePaused returns at once unless the process is paused.
 func (h *Host) WaitWhilePaused() {
 	h.net.mu.Lock()

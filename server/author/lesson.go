@@ -3,7 +3,6 @@ package author
 import (
 	"context"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -38,12 +37,6 @@ type lessonRun struct {
 // business, for some are meant to. The error is the world's.
 func Lesson(ctx context.Context, m *engine.Module, lesson *content.Lesson, seed uint64) (content.Problems, error) {
 	return LessonIn(engine.PlayWithin(ctx, m), lesson, seed)
-}
-
-// Measures tells whether a lesson shows how fast writes are. That depends on the order in
-// which goroutines run, and so only the lab itself can say it.
-func Measures(lesson *content.Lesson) bool {
-	return slices.ContainsFunc(content.Blocks(lesson), func(b content.Block) bool { return strings.Contains(b.Text, "lab load") })
 }
 
 // LessonIn is Lesson in a world of any kind.

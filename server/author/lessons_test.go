@@ -180,3 +180,9 @@ func TestOutputIsComparedWithWhatALessonShows(t *testing.T) {
 		}
 	}
 }
+
+// Measures tells whether a lesson shows how fast writes are. That depends on the order in
+// which goroutines run, and so only the lab itself can say it.
+func Measures(lesson *content.Lesson) bool {
+	return slices.ContainsFunc(content.Blocks(lesson), func(b content.Block) bool { return strings.Contains(b.Text, "lab load") })
+}

@@ -55,7 +55,8 @@ func TestResultsEqualWazeros_slow(t *testing.T) {
 	}
 	e := find("runbook-roll")
 	got := must(runbook.RunIn(node.Begin(ctx, lab), e, e.Solution, 1, engine.Options{}))
-	if want := runbook.Run(ctx, module, e, e.Solution, 1); got != want || got.Answered == 0 {
+	want := must(runbook.RunIn(engine.PlayWithin(ctx, module), e, e.Solution, 1, engine.Options{}))
+	if got != want || got.Answered == 0 {
 		t.Errorf("runbook:\nnode:   %+v\nwazero: %+v", got, want)
 	}
 	t.Run("files, a mark and a trace", func(t *testing.T) { compareAuthoring(t, node, module) })

@@ -88,7 +88,7 @@ func (e *Stuck) Error() string {
 	return fmt.Sprintf("%.200q did not finish within %s of simulated time (is it waiting for input?)", e.Line, e.Patience)
 }
 
-// Running is a world that a Player types into: a *host.Run, or one of a test's own process.
+// Running is a world that a Player types into: a [*Run], or one of a test's own process.
 type Running interface {
 	Tick() error
 	Input(data json.RawMessage) error

@@ -2,7 +2,6 @@ package content
 
 import (
 	"bytes"
-	"fmt"
 	"io/fs"
 	"path"
 	"slices"
@@ -134,20 +133,4 @@ func Glossary(lessons Folder) ([]Term, error) {
 		terms[i] = Term{ID: r.Page.Contents[i].ID, Name: name, Text: strings.TrimSpace(paragraph)}
 	}
 	return terms, nil
-}
-
-// CheckReferences holds links of reference pages to what is there.
-func CheckReferences(references []*Reference, lessons []*Lesson, pages ...string) Problems {
-	var problems Problems
-	for _, r := range references {
-		pages = append(pages, r.Address())
-	}
-	for _, r := range references {
-		own := &Lesson{File: r.File, Page: r.Page}
-		problems = append(problems, brokenLinks(own, lessons, pages)...)
-		if len(r.Summary) > 160 {
-			problems = append(problems, Problem{r.File, 1, fmt.Sprintf("summary: expected one sentence, not %d characters", len(r.Summary))})
-		}
-	}
-	return problems
 }

@@ -2,6 +2,7 @@ package content
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -56,4 +57,20 @@ func TestReferenceMistakesNameFileAndLine(t *testing.T) {
 			t.Errorf("%s: got %v, expected %s", test.name, err, test.want)
 		}
 	}
+}
+
+// CheckReferences holds links of reference pages to what is there.
+func CheckReferences(references []*Reference, lessons []*Lesson, pages ...string) Problems {
+	var problems Problems
+	for _, r := range references {
+		pages = append(pages, r.Address())
+	}
+	for _, r := range references {
+		own := &Lesson{File: r.File, Page: r.Page}
+		problems = append(problems, brokenLinks(own, lessons, pages)...)
+		if len(r.Summary) > 160 {
+			problems = append(problems, Problem{r.File, 1, fmt.Sprintf("summary: expected one sentence, not %d characters", len(r.Summary))})
+		}
+	}
+	return problems
 }

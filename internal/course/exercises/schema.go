@@ -3,7 +3,6 @@ package exercises
 import (
 	"bytes"
 	"fmt"
-	"strings"
 
 	"quorumlab/internal/readable"
 )
@@ -112,40 +111,4 @@ func Schema() []byte {
 		panic(err) // texts and numbers can always be encoded
 	}
 	return out.Bytes()
-}
-
-// guideTables are the fields as the guide for authors lists them, in Markdown.
-func guideTables() string {
-	var out strings.Builder
-	writeTable(&out, "`exercise.yaml`", fieldsForm(scratch().exerciseFields()))
-	return out.String()
-}
-
-// writeTable lists fields, and then those that are in them.
-func writeTable(out *strings.Builder, what string, f *form) {
-	fmt.Fprintf(out, "| Field in %s | Type | Description |\n| --- | --- | --- |\n", what)
-	for _, field := range f.fields {
-		needed := ""
-		if field.required {
-			needed = ", required"
-		}
-		fmt.Fprintf(out, "| `%s` | %s%s | %s |\n", field.name, field.form.name, needed, field.about)
-	}
-	for _, field := range f.fields {
-		if inner := field.form.inner(); inner != nil {
-			out.WriteString("\n")
-			writeTable(out, "`"+field.name+"`", inner)
-		}
-	}
-}
-
-// inner is the form with fields in a value of this form; nil if there is none.
-func (f *form) inner() *form {
-	switch {
-	case f == nil || f.fields != nil:
-		return f
-	case len(f.AnyOf) > 0:
-		return f.AnyOf[len(f.AnyOf)-1].inner()
-	}
-	return f.Items.inner()
 }

@@ -72,9 +72,6 @@ func (c *call) host(word string) (string, error) {
 	return c.one(word)
 }
 
-// String names the message as `lab` takes it.
-func (m message) String() string { return strings.Join(m.words(), " ") }
-
 func (m message) words() []string {
 	if m.kind == "" {
 		return []string{strconv.FormatUint(m.id, 10)}

@@ -33,7 +33,6 @@ var (
 	ErrBusy         error = &reason{"device or resource busy", nil}
 	ErrCrossDevice  error = &reason{"invalid cross-device link", nil}
 	ErrBadFile      error = &reason{"bad file descriptor", nil}
-	ErrIO           error = &reason{"input/output error", nil}
 )
 
 // Reason gives the text of an error as commands print it after a file's name:

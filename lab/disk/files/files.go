@@ -149,13 +149,6 @@ func (n *node) entry(name string) Entry {
 // Clean makes name absolute and shortest.
 func Clean(name string) string { return path.Clean("/" + name) }
 
-// Usage tells how many bytes of MaxBytes are taken.
-func (f *FS) Usage() (bytes int64) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return f.bytes
-}
-
 // lookup finds the node at a clean path; f.mu is held.
 func (f *FS) lookup(clean string) (*node, error) {
 	at := f.root

@@ -212,3 +212,10 @@ func TestMountedTree(t *testing.T) {
 		t.Errorf("made again: %v", err)
 	}
 }
+
+// Usage tells how many bytes of MaxBytes are taken.
+func (f *FS) Usage() (bytes int64) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	return f.bytes
+}

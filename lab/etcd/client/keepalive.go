@@ -4,6 +4,7 @@ import (
 	"context"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network/rpc"
 )
@@ -32,7 +33,7 @@ func (c *client) KeepAlive(ctx context.Context, id int64, each func(*api.LeaseKe
 	defer k.expiry.Stop()
 	for from := 0; ; {
 		e, conn, err := c.pick(held, from)
-		if err != nil || k.stream(held, conn) == nil || pause(held, keepAliveCheck) != nil {
+		if err != nil || k.stream(held, conn) == nil || !lab.Sleep(held, keepAliveCheck) {
 			return ctx.Err()
 		}
 		from = c.after(e)

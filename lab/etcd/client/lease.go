@@ -3,8 +3,8 @@ package client
 import (
 	"context"
 	"errors"
-	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
 	"quorumlab/lab/network/rpc"
@@ -95,20 +95,8 @@ func (c *client) KeepAliveOnce(ctx context.Context, id int64) (*api.LeaseKeepAli
 		case !errors.As(err, &e) || e.Code != Unavailable || e.Desc == noLeader:
 			return nil, err
 		}
-		if err := pause(ctx, roundPause); err != nil {
-			return nil, err
+		if !lab.Sleep(ctx, roundPause) {
+			return nil, ctx.Err()
 		}
-	}
-}
-
-// pause waits, or gives ctx's error.
-func pause(ctx context.Context, d time.Duration) error {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-t.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
 	}
 }

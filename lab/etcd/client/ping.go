@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"quorumlab/lab"
 	"quorumlab/lab/network"
 	"quorumlab/lab/network/rpc"
 )
@@ -19,7 +20,7 @@ const (
 // It runs for as long as the stream that ctx belongs to, and follows http2Client.keepalive in gRPC.
 func (c *client) closeIfSilent(ctx context.Context, conn *rpc.Conn) {
 	every, patience := cmp.Or(c.config.PingEvery, pingEvery), cmp.Or(c.config.PingPatience, pingPatience)
-	for every > 0 && conn.Err() == nil && pause(ctx, every-conn.Silence()) == nil {
+	for every > 0 && conn.Err() == nil && lab.Sleep(ctx, every-conn.Silence()) {
 		if conn.Silence() < every {
 			continue
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"quorumlab/lab"
 	"quorumlab/lab/etcd/api"
 	"quorumlab/lab/network"
 	"quorumlab/lab/network/rpc"
@@ -49,8 +50,8 @@ func (c *client) Watch(ctx context.Context, r *api.WatchCreateRequest, each func
 		if reason := final(err); reason != "" {
 			return w.deliver(&api.WatchResponse{Canceled: true, CancelReason: reason})
 		}
-		if err := pause(ctx, roundPause); err != nil {
-			return err
+		if !lab.Sleep(ctx, roundPause) {
+			return ctx.Err()
 		}
 	}
 }

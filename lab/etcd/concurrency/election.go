@@ -157,21 +157,5 @@ func (e *Election) leader(ctx context.Context) (*api.RangeResponse, error) {
 
 // reign tells what the one who is elected proclaims, until the key is deleted.
 func (e *Election) reign(ctx context.Context, elected *api.RangeResponse, each func(*api.RangeResponse)) error {
-	request := &api.WatchCreateRequest{Key: elected.Kvs[0].Key, StartRevision: elected.Header.Revision + 1}
-	err := e.s.Client.Watch(ctx, request, func(w *api.WatchResponse) error {
-		for _, ev := range w.Events {
-			if ev.Type == api.EventDelete {
-				return errStop
-			}
-			each(&api.RangeResponse{Header: w.Header, Kvs: []*api.KeyValue{ev.Kv}})
-		}
-		return nil
-	})
-	switch err {
-	case errStop:
-		return nil
-	case nil:
-		return errWatchEnded
-	}
-	return err
+	return watchUntilDeleted(ctx, e.s.Client, elected.Kvs[0].Key, elected.Header.Revision+1, each)
 }

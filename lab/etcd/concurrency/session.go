@@ -111,7 +111,7 @@ func waitDeletes(ctx context.Context, c Client, prefix string, rev int64) error 
 		if len(resp.Kvs) == 0 {
 			return nil
 		}
-		if err := waitDelete(ctx, c, resp.Kvs[0].Key, resp.Header.Revision); err != nil {
+		if err := watchUntilDeleted(ctx, c, resp.Kvs[0].Key, resp.Header.Revision, nil); err != nil {
 			return err
 		}
 	}
@@ -120,11 +120,15 @@ func waitDeletes(ctx context.Context, c Client, prefix string, rev int64) error 
 // errStop ends a watch that has seen enough.
 var errStop = errors.New("seen")
 
-func waitDelete(ctx context.Context, c Client, key []byte, rev int64) error {
+// watchUntilDeleted passes each new value of a key to each, which may be nil.
+func watchUntilDeleted(ctx context.Context, c Client, key []byte, rev int64, each func(*api.RangeResponse)) error {
 	err := c.Watch(ctx, &api.WatchCreateRequest{Key: key, StartRevision: rev}, func(w *api.WatchResponse) error {
 		for _, e := range w.Events {
 			if e.Type == api.EventDelete {
 				return errStop
+			}
+			if each != nil {
+				each(&api.RangeResponse{Header: w.Header, Kvs: []*api.KeyValue{e.Kv}})
 			}
 		}
 		return nil

@@ -30,11 +30,6 @@ var (
 	ErrSortOption    = &Error{"InvalidArgument", "etcdserver: invalid sort option"}
 )
 
-// Check refuses a transaction that no store could carry out: with too many
-// requests, or with one that lacks its key, or with two that change the same
-// key.
-func Check(r *api.TxnRequest) error { return CheckLimit(r, OpsMax) }
-
 // CheckLimit is Check with another value of --max-txn-ops.
 func CheckLimit(r *api.TxnRequest, maxOps int) error {
 	if err := checkTxn(r, maxOps); err != nil {

@@ -122,3 +122,8 @@ func TestRequestRoundTrip(t *testing.T) {
 		t.Errorf("through the gateway: %s, %v", api.MarshalGateway(&named), err)
 	}
 }
+
+// Check refuses a transaction that no store could carry out: with too many
+// requests, or with one that lacks its key, or with two that change the same
+// key.
+func Check(r *api.TxnRequest) error { return CheckLimit(r, OpsMax) }

@@ -2,7 +2,6 @@ package apiserver
 
 import (
 	"context"
-	"encoding/base64"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,7 +34,7 @@ func (s *asked) ask(t target, o object.Object, user User) error {
 		spec["extra"] = credential(user)
 	}
 	o["status"] = object.Map{}
-	if r, err := pki.ParseRequest(decoded(spec.Text("request"))); err == nil && spec.Text("signerName") == clientSigner && slices.Contains(r.Subject.Organization, "system:masters") {
+	if r, err := pki.ParseRequest(object.Bytes(spec.Text("request"))); err == nil && spec.Text("signerName") == clientSigner && slices.Contains(r.Subject.Organization, "system:masters") {
 		t.name = o.Name()
 		return forbidden(t, "use of "+clientSigner+" signer with system:masters group is not allowed")
 	}
@@ -46,18 +45,13 @@ func credential(u User) object.Map {
 	return object.Map{"authentication.kubernetes.io/credential-id": object.List{u.Credential}}
 }
 
-func decoded(text string) []byte {
-	data, _ := base64.StdEncoding.DecodeString(text) // the fields of the object have been checked
-	return data
-}
-
 // usages are what certificates can be for, as a request may say it.
 var usages = strings.Split("any,cert sign,client auth,code signing,content commitment,crl sign,data encipherment,decipher only,digital signature,email protection,encipher only,"+
 	"ipsec end system,ipsec tunnel,ipsec user,key agreement,key encipherment,microsoft sgc,netscape sgc,ocsp signing,s/mime,server auth,signing,timestamping", ",")
 
 // signing checks what a request for a certificate says.
 func signing(spec object.Object) (all []problem) {
-	if _, err := pki.ParseRequest(decoded(spec.Text("request"))); err != nil {
+	if _, err := pki.ParseRequest(object.Bytes(spec.Text("request"))); err != nil {
 		all = append(all, problem{"spec.request", "Invalid value", fmt.Sprintf("%s: %v", object.Encode(spec["request"]), err)})
 	}
 	given := texts(spec["usages"])

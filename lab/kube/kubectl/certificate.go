@@ -75,7 +75,7 @@ func (p *page) signing() {
 		p.put(0, "Requested Duration:\t%s", row[4])
 	}
 	p.put(0, "Status:\t%s", row[5])
-	if r, err := pki.ParseRequest(decoded(o.At("spec", "request"))); err == nil {
+	if r, err := pki.ParseRequest(object.Bytes(o.At("spec", "request"))); err == nil {
 		p.put(0, "Subject:")
 		p.put(0, "\tCommon Name:\t%s\n\tSerial Number:\t%s", r.Subject.CommonName, r.Subject.SerialNumber)
 		for _, one := range []struct {

@@ -204,7 +204,7 @@ func (p *page) secret() {
 	p.put(0, "\nType:\t%s\n\nData\n====", p.about.Text("type"))
 	data := p.about.Map("data")
 	for _, key := range slices.Sorted(maps.Keys(data)) {
-		value := decoded(data[key])
+		value := object.Bytes(data[key])
 		if key == "token" && p.about.Text("type") == accountToken {
 			p.put(0, "%s:\t%s", key, value)
 			continue
@@ -221,7 +221,7 @@ func (p *page) configMap() {
 	}
 	p.put(0, "\nBinaryData\n====")
 	for _, key := range slices.Sorted(maps.Keys(binary)) {
-		p.put(0, "%s: %d bytes", key, len(decoded(binary[key])))
+		p.put(0, "%s: %d bytes", key, len(object.Bytes(binary[key])))
 	}
 	p.put(0, "")
 }

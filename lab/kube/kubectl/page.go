@@ -3,7 +3,6 @@ package kubectl
 import (
 	"cmp"
 	"context"
-	"encoding/base64"
 	"fmt"
 	"io"
 	"maps"
@@ -202,7 +201,7 @@ func (p *page) told() {
 		p.put(0, "Events:\t<none>")
 		return
 	}
-	slices.SortStableFunc(all, func(a, b object.Object) int { return lastSeen(a).Compare(lastSeen(b)) })
+	slices.SortStableFunc(all, func(a, b object.Object) int { return table.LastSeen(a).Compare(table.LastSeen(b)) })
 	p.flush()
 	p.put(0, "Events:\n  Type\tReason\tAge\tFrom\tMessage\n  ----\t------\t----\t----\t-------")
 	for _, e := range all {
@@ -214,30 +213,14 @@ func (p *page) told() {
 	}
 }
 
-func lastSeen(e object.Object) time.Time {
-	for _, path := range [][]string{{"series", "lastObservedTime"}, {"lastTimestamp"}} {
-		if t := e.Time(path...); !t.IsZero() {
-			return t
-		}
-	}
-	return table.FirstSeen(e)
-}
-
 // interval tells how long ago something happened, and how often since when.
 func (p *page) interval(e object.Object) string {
 	ago := func(t time.Time) string { return object.Since(p.Now(), t) }
 	if n := max(e.Int("count"), e.Int("series", "count")); n > 1 {
-		return fmt.Sprintf("%s (x%d over %s)", ago(lastSeen(e)), n, ago(table.FirstSeen(e)))
+		return fmt.Sprintf("%s (x%d over %s)", ago(table.LastSeen(e)), n, ago(table.FirstSeen(e)))
 	}
 	return ago(table.FirstSeen(e))
 }
 
 // texts gives the texts of a list.
 func texts(l object.List) []string { return below(l, nil) }
-
-// decoded reads the base64 of secrets and binary data.
-func decoded(v any) []byte {
-	text, _ := v.(string)
-	data, _ := base64.StdEncoding.DecodeString(text) // the server has checked it
-	return data
-}

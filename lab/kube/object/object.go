@@ -4,6 +4,7 @@
 package object
 
 import (
+	"encoding/base64"
 	"strings"
 	"time"
 )
@@ -232,4 +233,11 @@ func ListOf(texts []string) List {
 		all[i] = one
 	}
 	return all
+}
+
+// Bytes decodes a base64 field, such as one of a Secret. The API server has validated it, so errors are ignored.
+func Bytes(v any) []byte {
+	text, _ := v.(string)
+	data, _ := base64.StdEncoding.DecodeString(text)
+	return data
 }

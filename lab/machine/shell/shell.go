@@ -195,13 +195,6 @@ func (s *Shell) EOF(number int) error {
 	return s.with(number, func(one *session) error { return one.tty.ended() })
 }
 
-// Busy tells whether a session runs a command.
-func (s *Shell) Busy(number int) bool {
-	busy := false
-	_ = s.with(number, func(one *session) error { busy = one.running() != nil; return nil })
-	return busy
-}
-
 func (s *Shell) with(number int, do func(*session) error) error {
 	s.mu.Lock()
 	one := s.sessions[number]

@@ -303,3 +303,10 @@ func TestACommandAnnouncesThatItWaitsForInput(t *testing.T) {
 		})
 	}
 }
+
+// Busy tells whether a session runs a command.
+func (s *Shell) Busy(number int) bool {
+	busy := false
+	_ = s.with(number, func(one *session) error { busy = one.running() != nil; return nil })
+	return busy
+}

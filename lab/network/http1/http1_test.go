@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net/http"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -238,4 +239,23 @@ func FuzzReadRequest(f *testing.F) {
 			t.Errorf("%q: %+v", text, q)
 		}
 	})
+}
+
+// ReadRequest reads one request with its body. A *Refusal says what to answer
+// to one that is malformed or too large; other errors are the connection's.
+// more, if not nil, is called before a body is read that the client holds back
+// until it is asked for (Expect: 100-continue).
+func ReadRequest(r *bufio.Reader, more func() error) (*Request, error) {
+	request, err := http.ReadRequest(r)
+	switch {
+	case err != nil:
+		return nil, refusalOf(err)
+	case request.Host == "" && request.ProtoAtLeast(1, 1):
+		return nil, &Refusal{http.StatusBadRequest, "missing required Host header"}
+	case more != nil && strings.EqualFold(request.Header.Get("Expect"), "100-continue"):
+		if err := more(); err != nil {
+			return nil, err
+		}
+	}
+	return requestOf(request)
 }

@@ -3,14 +3,12 @@
 package http1
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"net/url"
-	"strings"
 )
 
 // Limits of what is read, in bytes.
@@ -40,25 +38,6 @@ func (r *Refusal) Error() string { return fmt.Sprintf("%d %s", r.Status, StatusT
 
 // StatusText is the reason phrase of a status, "" for one that has none (499).
 func StatusText(status int) string { return http.StatusText(status) }
-
-// ReadRequest reads one request with its body. A *Refusal says what to answer
-// to one that is malformed or too large; other errors are the connection's.
-// more, if not nil, is called before a body is read that the client holds back
-// until it is asked for (Expect: 100-continue).
-func ReadRequest(r *bufio.Reader, more func() error) (*Request, error) {
-	request, err := http.ReadRequest(r)
-	switch {
-	case err != nil:
-		return nil, refusalOf(err)
-	case request.Host == "" && request.ProtoAtLeast(1, 1):
-		return nil, &Refusal{http.StatusBadRequest, "missing required Host header"}
-	case more != nil && strings.EqualFold(request.Header.Get("Expect"), "100-continue"):
-		if err := more(); err != nil {
-			return nil, err
-		}
-	}
-	return requestOf(request)
-}
 
 // requestOf converts a request of net/http and reads its body.
 func requestOf(r *http.Request) (*Request, error) {

@@ -220,12 +220,6 @@ func (c *Condition) Holds(m *Model) (bool, error) {
 	return bool(v.Truth()), nil
 }
 
-// Eval is Holds, and says in words what was seen (see Seen).
-func (c *Condition) Eval(m *Model) (holds bool, seen string, err error) {
-	holds, err = c.Holds(m)
-	return holds, c.Seen(m), err
-}
-
 // Seen says in words why the condition is true or false, such as "m1 is down (killed)". For a false condition, it
 // describes only the first clause that is false. It costs more than Holds.
 func (c *Condition) Seen(m *Model) string {

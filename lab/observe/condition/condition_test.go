@@ -415,3 +415,9 @@ func (h *history) wants(t *testing.T, source string, want bool) {
 		t.Errorf("%s: %v, %v (%s)", source, holds, err, seen)
 	}
 }
+
+// Eval is Holds, and says in words what was seen (see Seen).
+func (c *Condition) Eval(m *Model) (holds bool, seen string, err error) {
+	holds, err = c.Holds(m)
+	return holds, c.Seen(m), err
+}

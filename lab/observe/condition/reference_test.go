@@ -64,3 +64,28 @@ func vocabularyTables() string {
 	}
 	return b.String()
 }
+
+// Word is one name of the vocabulary, as a reference for authors shows it.
+type Word struct {
+	Name string // as it is written: leader, up(m), m.term
+	Doc  string // one sentence
+}
+
+// Vocabulary lists every name a condition may use: plain names, functions,
+// attributes of members, then fields of other values.
+func Vocabulary() []Word {
+	var words []Word
+	for _, name := range sortedKeys(names()) {
+		words = append(words, Word{name, names()[name].doc})
+	}
+	for _, name := range sortedKeys(functions()) {
+		words = append(words, Word{functions()[name].usage, functions()[name].doc})
+	}
+	for _, name := range sortedKeys(memberAttributes()) {
+		words = append(words, Word{"m." + name, memberAttributes()[name].doc})
+	}
+	for _, name := range sortedKeys(recordFields) {
+		words = append(words, Word{name, recordFields[name]})
+	}
+	return words
+}

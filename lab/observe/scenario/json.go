@@ -7,7 +7,6 @@ import (
 	jsonv2 "encoding/json/v2"
 	"errors"
 	"fmt"
-	"slices"
 
 	"quorumlab/internal/readable"
 )
@@ -55,11 +54,6 @@ func (o *Object) Set(name string, value any) {
 		}
 	}
 	*o = append(*o, Field{name, value})
-}
-
-// Delete removes a field.
-func (o *Object) Delete(name string) {
-	*o = slices.DeleteFunc(*o, func(f Field) bool { return f.Name == name })
 }
 
 // Into reads the object into a Go value, as encoding/json does.

@@ -45,19 +45,9 @@ type Result struct {
 	Answered      int
 }
 
-// Run runs a script with one seed; an empty script leaves the incident alone.
-func Run(ctx context.Context, module *engine.Module, e *exercises.Exercise, script string, seed uint64) Result {
-	return RunWithin(ctx, module, e, script, seed, engine.Options{})
-}
-
-// RunWithin runs a stranger's script, within what the options let its world take.
-func RunWithin(ctx context.Context, module *engine.Module, e *exercises.Exercise, script string, seed uint64, within engine.Options) Result {
-	r, _ := RunIn(engine.PlayWithin(ctx, module), e, script, seed, within) // the error is in r.Why
-	return r
-}
-
-// RunIn is RunWithin for any engine, which must deliver the [Observed] events. If the script did not run to its end,
-// it returns the reason both as the error and in Result.Why.
+// RunIn runs a script with one seed, within the limits of the options. An empty script leaves the incident alone. The
+// engine must deliver the [Observed] events. If the script did not run to its end, RunIn returns the reason both as the
+// error and in Result.Why.
 func RunIn(begin engine.Begin, e *exercises.Exercise, script string, seed uint64, within engine.Options) (Result, error) {
 	return run(begin, e, script, engine.PlayOptions{Seed: seed, Host: within})
 }

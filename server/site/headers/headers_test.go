@@ -1,6 +1,7 @@
 package headers
 
 import (
+	"fmt"
 	"os"
 	"strings"
 	"testing"
@@ -25,4 +26,16 @@ func TestPolicyAllowsNothingInline(t *testing.T) {
 	if !strings.Contains(File(), "/assets/*\n  Cache-Control: public, max-age=31536000, immutable\n") {
 		t.Errorf("_headers:\n%s", File())
 	}
+}
+
+// Netlify returns the [[headers]] tables of netlify.toml.
+func Netlify() string {
+	var out strings.Builder
+	for _, rule := range rules(builtIn) {
+		fmt.Fprintf(&out, "\n[[headers]]\n  for = %q\n  [headers.values]\n", rule.pattern)
+		for _, h := range rule.headers {
+			fmt.Fprintf(&out, "    %s = %q\n", h.Name, h.Value)
+		}
+	}
+	return out.String()
 }

@@ -58,15 +58,3 @@ func FileFor(files []string) string {
 	}
 	return out.String()
 }
-
-// Netlify returns the [[headers]] tables of netlify.toml.
-func Netlify() string {
-	var out strings.Builder
-	for _, rule := range rules(builtIn) {
-		fmt.Fprintf(&out, "\n[[headers]]\n  for = %q\n  [headers.values]\n", rule.pattern)
-		for _, h := range rule.headers {
-			fmt.Fprintf(&out, "    %s = %q\n", h.Name, h.Value)
-		}
-	}
-	return out.String()
-}

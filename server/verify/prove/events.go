@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/anishathalye/porcupine"
 
@@ -84,13 +83,6 @@ func (o *Observer) Counts() (answered, failed int) {
 		}
 	}
 	return answered, o.failed
-}
-
-// Linearizable judges the history so far. A history that cannot be judged in
-// the time given counts as linearizable, as known is false then.
-func (o *Observer) Linearizable(atMost time.Duration) (is, known bool) {
-	result := porcupine.CheckOperationsTimeout(model, o.history(), atMost)
-	return result != porcupine.Illegal, result != porcupine.Unknown
 }
 
 // LinearizableWithin is [Observer.Linearizable] with a limit on the steps of the search instead of its duration, so the

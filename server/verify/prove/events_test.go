@@ -5,6 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/anishathalye/porcupine"
+
 	"quorumlab/lab/event"
 )
 
@@ -57,4 +59,11 @@ func TestLostWritesDoNotExhaustTheSearch(t *testing.T) {
 	if is, known := o.LinearizableWithin(1000); !is || !known {
 		t.Errorf("linearizable %v, known %v", is, known)
 	}
+}
+
+// Linearizable judges the history so far. A history that cannot be judged in
+// the time given counts as linearizable, as known is false then.
+func (o *Observer) Linearizable(atMost time.Duration) (is, known bool) {
+	result := porcupine.CheckOperationsTimeout(model, o.history(), atMost)
+	return result != porcupine.Illegal, result != porcupine.Unknown
 }

@@ -1,7 +1,6 @@
 package native
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -18,19 +17,8 @@ import (
 	"quorumlab/server/engine"
 )
 
-// Simulation is a [*Run], or a run of lab.wasm.
-type Simulation interface {
-	Tick() error
-	Input(data json.RawMessage) error
-	Ticks() int
-	Events() int
-	Hash() string
-	NowMicros() int64
-	Close() error
-}
-
 // Starter boots a simulation, which the caller must close.
-type Starter func(config recording.World, seed uint64, onEvent func(line []byte)) (Simulation, error)
+type Starter func(config recording.World, seed uint64, onEvent func(line []byte)) (engine.Running, error)
 
 // Body is a test that can run natively or in lab.wasm. It must derive all its randomness from the seed, and return its
 // problems instead of failing the test.
@@ -49,7 +37,7 @@ func Check(t *testing.T, seed uint64, body Body) {
 // InWasm returns a Starter for dist/lab.wasm.
 func InWasm(t *testing.T) Starter {
 	module := testlab.Module(t)
-	return func(config recording.World, seed uint64, onEvent func([]byte)) (Simulation, error) {
+	return func(config recording.World, seed uint64, onEvent func([]byte)) (engine.Running, error) {
 		return module.Start(t.Context(), config, seed, engine.Options{OnEvent: onEvent})
 	}
 }
@@ -59,7 +47,7 @@ func inBubble(t *testing.T, seed uint64, body Body) (problems []string) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	synctest.Test(t, func(t *testing.T) {
 		defer time.Sleep(time.Minute) // virtual: a stalled fsync outlives its simulation, but must end in the bubble
-		start := func(config recording.World, seed uint64, onEvent func([]byte)) (Simulation, error) {
+		start := func(config recording.World, seed uint64, onEvent func([]byte)) (engine.Running, error) {
 			return Start(t, config, seed, onEvent)
 		}
 		problems = body(start, seed)
