@@ -41,7 +41,7 @@ type incidentState struct {
 	log                   *debriefLog
 	requirements          []*condition.Condition
 	reboots               rebootTest
-	redundant, quorumLost *condition.Condition // see debrief.Cluster
+	redundant, quorumLost *condition.Condition // see debriefCluster
 
 	named           []string // the latest diagnosis
 	namedMicros     int64

@@ -47,7 +47,7 @@ func Check(ctx context.Context, file io.ReaderAt, size int64, progress func(done
 	return r, nil
 }
 
-// DamagedArchive is the report for a file that cannot be unpacked. reason is a clause, as package unpack words it.
+// DamagedArchive is the report for a file that cannot be unpacked. reason is a clause, as Extract words it.
 func DamagedArchive(reason string) *Report {
 	r := newReport(0)
 	r.problem(KindArchive, copyAgain, "The snapshot cannot be unpacked, because %s.", reason)

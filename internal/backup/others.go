@@ -29,7 +29,7 @@ type traits struct {
 	secrets, encryptionKey, privateKey bool
 }
 
-// Inspect is for unpack.Options.
+// Inspect is for ExtractOptions.
 func (o *Others) Inspect(e OtherFile) {
 	var t traits
 	sum := sha256.New()

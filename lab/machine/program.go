@@ -104,7 +104,7 @@ func Go(s shell.ProgramStart, healthy func(path string) bool, run func(context.C
 // Killed reports whether the context of a process was cancelled by SIGKILL.
 func Killed(ctx context.Context) bool { return shell.SignalOf(ctx) == "KILL" }
 
-// goroutine implements program.Program for a function that takes a context.
+// goroutine implements shell.Program for a function that takes a context.
 type goroutine struct {
 	cancel  context.CancelCauseFunc
 	healthy func(path string) bool

@@ -33,7 +33,7 @@ type failure struct {
 	mistyped    bool
 }
 
-// See is a play.Attempt's OnScript.
+// See is an engine.Attempt's OnScript.
 func (t *Trace) See(e *event.Event) {
 	switch e.What {
 	case "check":

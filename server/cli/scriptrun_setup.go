@@ -12,7 +12,7 @@ import (
 	"quorumlab/server/site/course"
 )
 
-// start is play.Start, but fails if the exercise's setup did, because the cluster then does not match the task.
+// start is engine.StartPlayer, but fails if the exercise's setup did, because the cluster then does not match the task.
 func (p *ScriptSession) start(ctx context.Context, module *engine.Module, options engine.PlayOptions) (*engine.Player, error) {
 	var failures []string
 	inSetup := options.Exercise != nil

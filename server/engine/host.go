@@ -114,7 +114,7 @@ func (m *Module) build(ctx context.Context, wasm []byte) error {
 // SHA256 names the lab version: the hex SHA-256 of lab.wasm.
 func (m *Module) SHA256() string { return m.sha256 }
 
-// Ready returns nil, because a module is already compiled. It lets a Module serve as a judge.Engine.
+// Ready returns nil, because a module is already compiled. It lets a Module serve as a verify.Engine.
 func (m *Module) Ready(context.Context, string) error { return nil }
 
 // Close frees the machine code. No run may be in use.
@@ -149,7 +149,7 @@ type Options struct {
 	Checkpoints *checkpoint.Cache
 }
 
-// Turns is a run's share of the processor; *turns.Turn is one.
+// Turns is a run's share of the processor; *verify.Turn is one.
 type Turns interface {
 	// Over tells whether others should go on first.
 	Over() bool
@@ -214,7 +214,7 @@ func (m *Module) Replay(ctx context.Context, rec *recording.Recording, opts Opti
 	return &Result{Lab: m.sha256, Ticks: run.Ticks(), Events: run.Events(), Hash: run.Hash()}, nil
 }
 
-// replayed makes a run a replayloop.Simulation.
+// replayed makes a run a replaySimulation.
 type replayed struct{ *Run }
 
 func (r replayed) Advance(int) error { return r.Tick() }

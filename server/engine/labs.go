@@ -73,7 +73,7 @@ func (e *UnknownLab) Error() string {
 // Today is the SHA-256 of today's lab.
 func (l *Labs) Today() string { return l.today.SHA256 }
 
-// Find gives the lab of a SHA-256; the error is an *Unknown.
+// Find gives the lab of a SHA-256; the error is an *UnknownLab.
 func (l *Labs) Find(sha256 string) (Lab, error) {
 	if sha256 == l.today.SHA256 {
 		return l.today, nil
@@ -133,7 +133,7 @@ func (l *Labs) Ready(ctx context.Context, sha256 string) error {
 }
 
 // Replay runs a whole recording by the lab that made it. Beside the errors of
-// [host.Module.Replay] there is *Unknown.
+// [Module.Replay] there is *UnknownLab.
 func (l *Labs) Replay(ctx context.Context, rec *recording.Recording, opts Options) (*Result, error) {
 	module, err := l.Module(ctx, rec.Lab)
 	if err != nil {

@@ -16,11 +16,11 @@ import (
 type NodeConfig struct {
 	Script      string // engine.ts, bundled
 	Find        func(sha256 string) (Lab, error)
-	MemoryBytes uint64 // the limit for each run; it replaces host.Options.MemoryLimitBytes
+	MemoryBytes uint64 // the limit for each run; it replaces Options.MemoryLimitBytes
 	Processes   int    // idle processes are stopped to stay within this number
 }
 
-// Node is a judge.Engine. Each run has a process to itself, so that it can be killed at its deadline.
+// Node is a verify.Engine. Each run has a process to itself, so that it can be killed at its deadline.
 // Processes are reused, because V8 takes seconds to optimize a lab. It is safe for concurrent use.
 type Node struct {
 	config  NodeConfig
@@ -51,7 +51,7 @@ func (e *Node) Ready(ctx context.Context, lab string) error {
 	return err
 }
 
-// Replay is like host.Module.Replay.
+// Replay is like Module.Replay.
 func (e *Node) Replay(ctx context.Context, rec *recording.Recording, opts Options) (*Result, error) {
 	if err := rec.Check(); err != nil {
 		return nil, err

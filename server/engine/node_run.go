@@ -43,7 +43,7 @@ type (
 	}
 )
 
-// run is a simulation in a child process. It implements play.Running, play.Advancer and replay.Simulation.
+// run is a simulation in a child process. It implements Running, Advancer and replaySimulation.
 type run struct {
 	ctx     context.Context
 	engine  *Node
@@ -56,7 +56,7 @@ type run struct {
 	lines   bytes.Buffer // reused for each reply
 }
 
-// Begin lets a play.Player use a lab.
+// Begin lets a Player use a lab.
 func (e *Node) Begin(ctx context.Context, lab string) Begin {
 	return func(options *PlayOptions, see func([]byte)) (Running, error) {
 		opts := options.Host
@@ -66,7 +66,7 @@ func (e *Node) Begin(ctx context.Context, lab string) Begin {
 	}
 }
 
-// resume is like host.Module.Resume.
+// resume is like Module.Resume.
 func (e *Node) resume(
 	ctx context.Context, rec *recording.Recording, opts Options,
 ) (*run, []recording.Input, error) {

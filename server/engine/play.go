@@ -109,7 +109,7 @@ type Advancer interface {
 type Begin func(options *PlayOptions, see func(line []byte)) (Running, error)
 
 // StartPlayer boots a world and waits until it is ready and shows its prompt. The
-// error is that of host.Module.Start and host.Run.Tick.
+// error is that of Module.Start and Run.Tick.
 //
 // With options.Host.Checkpoints, it saves the world at that prompt, and later starts from there.
 func StartPlayer(ctx context.Context, module *Module, options PlayOptions) (*Player, error) {

@@ -100,7 +100,7 @@ type Outcome struct {
 }
 
 // Executor plays attempts. Each gives the same outcome for the same lab and
-// attempt. Safe for concurrent use. The error is a *Stuck, a *host.Crash, a
+// attempt. Safe for concurrent use. The error is a *Stuck, a *Crash, a
 // *Lost, ctx's own, or says why the world did not boot.
 type Executor interface {
 	Play(ctx context.Context, a *Attempt) (*Outcome, error)

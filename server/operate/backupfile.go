@@ -41,7 +41,7 @@ type BackupOpener struct {
 	entry, entryFlag string
 	limit            int64
 	Stdin            io.Reader // if not nil, what the name "-" stands for
-	// Inspect, if not nil, returns unpack.Options.Inspect for a pass over the archive. A prompt causes a second pass.
+	// Inspect, if not nil, returns backup.ExtractOptions.Inspect for a pass over the archive. A prompt causes a second pass.
 	Inspect  func() func(backup.OtherFile)
 	inMemory bool // instead of temporary files
 	// ask chooses one of several snapshots. If it is nil, an error lists them.
@@ -86,7 +86,7 @@ func (o BackupOpener) ShownName() string {
 	return readable.Text(o.name)
 }
 
-// Open returns errors that name the file. A refusal of the archive wraps an *unpack.Error.
+// Open returns errors that name the file. A refusal of the archive wraps a *backup.ExtractError.
 func (o BackupOpener) Open(ctx context.Context) (*BackupFile, error) {
 	backup, in := &BackupFile{}, o.Stdin
 	if o.name != "-" || in == nil {

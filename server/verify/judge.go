@@ -15,7 +15,7 @@ import (
 	"quorumlab/server/verify/verdict"
 )
 
-// Engine replays recordings, each by the lab that made it; *labs.Labs is one. It
+// Engine replays recordings, each by the lab that made it; *engine.Labs is one. It
 // must be safe for concurrent use.
 type Engine interface {
 	// Ready waits for a lab that has to be compiled first.

@@ -1,6 +1,6 @@
 // Package simtest advances a simulation that runs in the test's own process, inside a testing/synctest bubble.
 //
-// It does not import package lab, so that the tests of that package can use it.
+// It does not import lab/cluster, so that the tests of that package can use it.
 package simtest
 
 import (

@@ -197,7 +197,7 @@ func (p *etcdProcess) noteFailure(err error) {
 	p.node.failure, p.node.cause, p.node.startErr = err.Error(), event.CauseOf(err), err
 }
 
-// Stop implements program.Program.
+// Stop implements shell.Program.
 func (p *etcdProcess) Stop() {
 	if running := p.rt.Process(p.node); p.node.kept == p && running != nil {
 		p.linger.Store(int64(running.Linger()))
@@ -207,7 +207,7 @@ func (p *etcdProcess) Stop() {
 	p.ended(0)
 }
 
-// Kill implements program.Program.
+// Kill implements shell.Program.
 func (p *etcdProcess) Kill() {
 	if p.node.kept == p && p.rt.Kill(p.node.name) == nil {
 		return
@@ -215,7 +215,7 @@ func (p *etcdProcess) Kill() {
 	p.ended(shell.ExitKilled)
 }
 
-// Ready implements program.Program.
+// Ready implements shell.Program.
 func (p *etcdProcess) Ready() bool {
 	one := p.rt.Process(p.node)
 	return one != nil && one.Joined()
@@ -232,7 +232,7 @@ func (p *etcdProcess) Load() (cpu time.Duration, bytes int64) {
 	return time.Duration(one.Inspect().Puts()) * cpuPerPut, bytes
 }
 
-// Healthy implements program.Program.
+// Healthy implements shell.Program.
 func (p *etcdProcess) Healthy(path string) bool {
 	one := p.rt.Process(p.node)
 	if one == nil || p.node.paused {

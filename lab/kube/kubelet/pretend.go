@@ -115,18 +115,18 @@ func seconds(text string) (time.Duration, bool) {
 
 func (p *pretended) end(exit int) { p.once.Do(func() { p.ended(exit) }) }
 
-// Stop implements program.Program.
+// Stop implements shell.Program.
 func (p *pretended) Stop() {
 	if !p.deaf {
 		time.AfterFunc(leaves, func() { p.end(0) })
 	}
 }
 
-// Kill implements program.Program.
+// Kill implements shell.Program.
 func (p *pretended) Kill() { go p.end(shell.ExitKilled) }
 
-// Ready implements program.Program.
+// Ready implements shell.Program.
 func (p *pretended) Ready() bool { return true }
 
-// Healthy implements program.Program.
+// Healthy implements shell.Program.
 func (p *pretended) Healthy(string) bool { return true }

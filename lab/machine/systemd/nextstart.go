@@ -20,7 +20,7 @@ func joinSources(sources []source) string {
 	return text.String()
 }
 
-// UnitText returns a unit's file and drop-ins as they are on disk, in the form of program.Start.UnitText.
+// UnitText returns a unit's file and drop-ins as they are on disk, in the form of shell.ProgramStart.UnitText.
 func (m *Manager) UnitText(name string) string { return joinSources(m.read(named(name))) }
 
 // BootText returns the names and files of the units that the next boot would start, directly or through other units.

@@ -15,7 +15,7 @@ import (
 	"quorumlab/server/engine"
 )
 
-// deskEvents are the event types that a replay.Desk reads.
+// deskEvents are the event types that a replayDesk reads.
 var deskEvents = engine.EventTypes(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error, event.Commit)
 
 // replayKubernetes replays a recording of a control plane.

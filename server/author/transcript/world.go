@@ -12,7 +12,7 @@ import (
 	"quorumlab/server/engine"
 )
 
-// simulation is a *host.Run, or in tests a native simulation.
+// simulation is an *engine.Run, or in tests a native simulation.
 type simulation interface {
 	Input(data json.RawMessage) error
 	Tick() error
@@ -43,7 +43,7 @@ type given struct {
 	rec *recording.Recording
 }
 
-// Input implements replay.World.
+// Input implements replayWorld.
 func (g given) Input(text []byte) error {
 	g.rec.Inputs = append(g.rec.Inputs, recording.Input{Tick: g.Ticks(), Data: text})
 	return g.simulation.Input(text)

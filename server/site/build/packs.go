@@ -12,7 +12,7 @@ import (
 	"quorumlab/server/site/headers"
 )
 
-// A pack's path starts with one of these, or with offline.SolutionsPrefix. Scripts have their own pack, so that a
+// A pack's path starts with one of these, or with site.SolutionsPrefix. Scripts have their own pack, so that a
 // browser does not download them again after a lesson was edited.
 const (
 	coursePack  = headers.AssetPrefix + "course-"

@@ -136,7 +136,7 @@ func LessonsOf(own *Custom) []content.Folder {
 // Served gives the site and the exercises that recordings may be about: those
 // of this binary, and of an instructor's folder if there is one. Some pages contain
 // the site's URL, so a siteURL also requires a new build. Without either, the
-// exercises are nil; see verifier.Verifier.Served.
+// exercises are nil; see grading.Verifier.Served.
 func Served(dir, siteURL string, log *slog.Logger) (*site.Site, *Known, error) {
 	if dir == "" && siteURL == "" {
 		files, err := site.Embedded()

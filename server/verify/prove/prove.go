@@ -88,7 +88,7 @@ func (v *Verdict) Visualize(w io.Writer) error { return porcupine.Visualize(v.mo
 const patience = 30 * time.Second
 
 // Seed provokes one world and judges its history. The error is that of
-// host.Module.Start and host.Run.Tick: the world has ended, and the verdict
+// engine.Module.Start and engine.Run.Tick: the world has ended, and the verdict
 // holds the recording that leads there.
 func Seed(ctx context.Context, module *engine.Module, seed uint64, options Options) (*Verdict, error) {
 	if err := options.Check(); err != nil {

@@ -1,5 +1,5 @@
 // Package verdict names the reasons for which a recording gets no verdict. It is
-// apart from package judge so that a server that cannot replay need not link
+// apart from package verify so that a server that cannot replay need not link
 // what replays.
 package verdict
 

@@ -204,7 +204,7 @@ func (c *Verifier) blameLab(lab string, err error) error {
 // Judging returns the grader for a store's submissions.
 func (c *Verifier) Judging(store *store.Store, log *slog.Logger) *Judging {
 	j := NewJudging(store, c.JudgeClass, c.JudgeScript, log)
-	// Take more runs than fit in memory, so that turns.Queue can tell when others wait for a slow one.
+	// Take more runs than fit in memory, so that verify.Queue can tell when others wait for a slow one.
 	j.Workers, j.Timeout = 2*c.Options.simulations(), c.Options.Timeout
 	j.Regraders = max(1, c.Options.Replays/2) // the other cores stay free for requests and submissions
 	return j

@@ -109,5 +109,5 @@ func (r snapshotRequest) refused(why *backup.ExtractError) (result outcome) {
 	return result
 }
 
-// sentence takes a message of package unpack, which starts with an ASCII letter.
+// sentence takes a message of backup.Extract, which starts with an ASCII letter.
 func sentence(message string) string { return strings.ToUpper(message[:1]) + message[1:] + "." }

@@ -139,7 +139,7 @@ var mutations = []mutation{
 	}),
 }
 
-// packing writes a file as a backup job would, and reads it as its restore would, without package unpack.
+// packing writes a file as a backup job would, and reads it as its restore would, without backup.Extract.
 type packing struct {
 	name   string
 	writer func(w io.Writer, size int) io.WriteCloser

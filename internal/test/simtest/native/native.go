@@ -14,7 +14,7 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// Run has the methods of a host.Run, but computes no event hash.
+// Run has the methods of an engine.Run, but computes no event hash.
 type Run struct {
 	world *cluster.World
 	ticks int
