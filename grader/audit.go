@@ -11,7 +11,7 @@ import (
 // This file enforces the default rule that nothing is left broken. Exercises, incidents and sealed tasks all call
 // [Grader.audit] before their verdict.
 
-// Auditor finds what is broken in the cluster. lab.World.NewAuditor returns one.
+// Auditor finds what is broken in the cluster. cluster.World.NewAuditor returns one.
 type Auditor interface {
 	// NoteBaseline records what the cluster consists of.
 	NoteBaseline()

@@ -1,6 +1,6 @@
 package grader
 
-// Inspector examines the cluster itself, where conditions see only its events. lab.World.NewInspector returns one.
+// Inspector examines the cluster itself, where conditions see only its events. cluster.World.NewInspector returns one.
 type Inspector interface {
 	// RunCheck runs a check script. found explains a failure, and stale reports whether the script's inputs changed.
 	RunCheck(script string) (passed bool, found string, stale func() bool)

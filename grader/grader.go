@@ -37,10 +37,7 @@ type Options struct {
 	Auditor Auditor
 	// Trace, if set, gets a script event for each finding of an audit.
 	Trace func(event.Event)
-	// Explain returns what is wrong with the cluster, without revealing a hidden fault. It is called once for each check
-	// that finds an unmet requirement, and may be nil.
-	Explain func() string
-	// ExplainUnmet, if set, replaces Explain, and returns only what bears on the unmet requirements.
+	// ExplainUnmet returns the causes of what a check finds unmet, without revealing a hidden fault. It may be nil.
 	ExplainUnmet func(Unmet) string
 }
 
@@ -129,7 +126,7 @@ type never struct {
 func New(spec *Spec, o Options) (*Grader, error) {
 	g := &Grader{
 		spec: spec, model: o.Model, emit: o.Emit, inspector: o.Inspector, auditor: o.Auditor, trace: o.Trace,
-		explain: o.explainer(),
+		explain: o.ExplainUnmet,
 	}
 	hasScript := slices.ContainsFunc(spec.Steps, func(s Step) bool { return s.Script != "" })
 	if g.inspector == nil && hasScript {

@@ -11,13 +11,6 @@ type Unmet struct {
 	MetMicros    int64    // when the learner last passed a step; 0 if never
 }
 
-func (o Options) explainer() func(Unmet) string {
-	if o.ExplainUnmet != nil || o.Explain == nil {
-		return o.ExplainUnmet
-	}
-	return func(Unmet) string { return o.Explain() }
-}
-
 // unmet describes the answer to a check, which has one line for each open step and each broken rule.
 func (g *Grader) unmet(lines []string) Unmet {
 	unmet := Unmet{Seen: strings.Join(lines, "\n")}

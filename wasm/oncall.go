@@ -66,7 +66,7 @@ func (in *incident) undoesPowerOff(args []string) bool {
 	return len(args) == 3 && args[0] == "power" && args[2] == "on" && slices.Contains(in.poweredOff, args[1])
 }
 
-// Run implements lab.LabFilter.
+// Run implements cluster.LabFilter.
 func (in *incident) Run(p *shell.Process, unfiltered shell.Command) int {
 	verb := "help"
 	if len(p.Args) > 1 {
@@ -96,7 +96,7 @@ func (in *incident) Run(p *shell.Process, unfiltered shell.Command) int {
 	return 0
 }
 
-// Complete implements lab.LabFilter.
+// Complete implements cluster.LabFilter.
 func (in *incident) Complete(words []string, word string, unfiltered shell.Completer) []string {
 	switch _, _, locked := in.status(); {
 	case !locked:

@@ -28,7 +28,7 @@ import (
 )
 
 // TestPlayer is no test: it plays one attempt in machine code, as static/src/node/player.ts
-// does in V8, which is quicker by far. It is not deterministic; see package triage.
+// does in V8, which is quicker by far. It is not deterministic; see engine.Triage.
 // `make native` builds it for the --player flag of `quorumlab exercise check` and `probe`.
 func TestPlayer(t *testing.T) {
 	if flag.NArg() != 1 {

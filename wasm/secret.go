@@ -14,7 +14,7 @@ import (
 
 // useSecret makes cryptographic randomness follow from a world's secret. Timeouts, and whatever else uses math/rand,
 // still follow from the seed. So does ML-KEM, which takes no reader, but TLS combines it with an elliptic curve that
-// does. lab.New refuses a secret that is not valid.
+// does. cluster.New refuses a secret that is not valid.
 func useSecret(secret string) {
 	if key, _ := hex.DecodeString(secret); len(key) == 32 {
 		cryptorand.Reader = &secretStream{stream: rand.NewChaCha8([32]byte(key))}

@@ -3,7 +3,7 @@
 // Administrators run maintenance commands as root while the server runs as another user, so
 // a file or directory that root creates here gets the owner of its parent directory.
 //
-// May import: nothing.
+// May import: internal/readable.
 package datadir
 
 import (
@@ -13,6 +13,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+
+	"quorumlab/internal/readable"
 )
 
 // Ensure creates the file and its directories if they are missing, and verifies that this
@@ -35,17 +37,9 @@ func Ensure(path string) error {
 // EnsureDir creates a private directory if it is missing, and verifies that this process can write to it.
 func EnsureDir(dir string) error {
 	if err := makeDir(dir); err != nil {
-		return fmt.Errorf("cannot create the directory %s: %w", dir, Cause(err))
+		return fmt.Errorf("cannot create the directory %s: %w", dir, readable.WithoutPath(err))
 	}
 	return CheckWritable(dir)
-}
-
-// Cause removes the operation and the path from the error of a file, for a message that names the file itself.
-func Cause(err error) error {
-	if failed, ok := errors.AsType[*fs.PathError](err); ok {
-		return failed.Err
-	}
-	return err
 }
 
 func makeDir(dir string) error {

@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strings"
 	"syscall"
+
+	"quorumlab/internal/readable"
 )
 
 // InheritOwner gives path the owner of the first model that exists and does not belong to
@@ -52,7 +54,7 @@ func CheckWritable(path string) error {
 func MakePrivate(dir, prefix string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
-		return fmt.Errorf("cannot read %s: %w", dir, Cause(err))
+		return fmt.Errorf("cannot read %s: %w", dir, readable.WithoutPath(err))
 	}
 	for _, entry := range entries {
 		if !strings.HasPrefix(entry.Name(), prefix) {
@@ -65,7 +67,7 @@ func MakePrivate(dir, prefix string) error {
 		}
 		if err := os.Chmod(path, info.Mode()&0o700); err != nil {
 			return fmt.Errorf("every user has access to %s, and this process cannot change that (%w): run `chmod 600` on it",
-				path, Cause(err))
+				path, readable.WithoutPath(err))
 		}
 	}
 	return nil

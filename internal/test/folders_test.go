@@ -60,7 +60,7 @@ func TestImportsFollowThePackageComments(t *testing.T) {
 		for _, path := range paths[1:] {
 			imported, ours := strings.CutPrefix(path, "quorumlab/")
 			if ours && !slices.Contains(allowed, imported) && !slices.Contains(allowed, folderOf(imported)) {
-				t.Errorf("%s must not import %s; see `go doc ./%s`", dir, imported, folder)
+				t.Errorf("%s must not import %s; see `go doc ./%s`, or move the code to a folder that may import both", dir, imported, folder)
 			}
 		}
 	}

@@ -8,7 +8,7 @@
 //     --config-file.
 //   - tunnel carries the connections of real clients.
 //
-// Tests that need a running cluster are in lab/cluster.
+// concurrency has the recipes for locks and elections. Tests that need a running cluster are in lab/cluster.
 //
 // May import: lab/machine, internal/backup/bolt, internal/recovery.
 package etcd

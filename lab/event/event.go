@@ -9,7 +9,8 @@
 //
 // Add a struct whose name ends in Event to the file of its topic, and run `go generate ./lab/event`. That writes the [Type]
 // constant, [Event], the encoder, the TypeScript types and the tables of docs/reference/events.md. The struct and each
-// field need a comment, which is copied there. A field's tags are:
+// field need a comment, which is copied there. After adding a field, generate again, and set it wherever the struct is
+// filled in. A field's tags are:
 //
 //	json:"key,omitempty"  The JSON key. Without omitempty, TypeScript declares the field as required.
 //	enum:"a b c"          The possible values. For a list of [Op], the possible operations.

@@ -49,9 +49,8 @@ type Conn struct {
 	alarmAt                     time.Time
 
 	labels []Label // of the messages in the next Write
-	notes  []string
 
-	attached any // see Attach
+	attached any // see DialAttached
 
 	// the direction from here to peer
 	flight      []*segment
@@ -282,27 +281,6 @@ func (c *Conn) Label(l Label) {
 	c.host.net.mu.Lock()
 	c.labels = append(c.labels, l)
 	c.host.net.mu.Unlock()
-}
-
-// Remember notes at the other end what kind of request was sent there; Recall
-// at that end gives the notes back in order. The replies of a protocol that
-// answers in order are told apart by them.
-func (c *Conn) Remember(msg string) {
-	c.host.net.mu.Lock()
-	c.peer.notes = append(c.peer.notes, msg)
-	c.host.net.mu.Unlock()
-}
-
-// Recall takes the oldest note, "" if there is none.
-func (c *Conn) Recall() string {
-	c.host.net.mu.Lock()
-	defer c.host.net.mu.Unlock()
-	if len(c.notes) == 0 {
-		return ""
-	}
-	msg := c.notes[0]
-	c.notes = dropped(c.notes, 1)
-	return msg
 }
 
 // Read waits for bytes.

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
-	"quorumlab/internal/datadir"
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop/publicurl"
 	"quorumlab/server/workshop/store"
 	"quorumlab/server/workshop/store/sqldb"
@@ -41,7 +41,7 @@ func openStore(ctx context.Context, dir, database string) (*store.Store, error) 
 func checkDataDir(dir string) error {
 	entries, err := os.ReadDir(dir)
 	if err != nil {
-		return fmt.Errorf("cannot read %s: %w", dir, datadir.Cause(err))
+		return fmt.Errorf("cannot read %s: %w", dir, readable.WithoutPath(err))
 	}
 	hasFiles := slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() != "lost+found" })
 	if hasFiles && !sqldb.Exists(filepath.Join(dir, sqldb.SqliteName)) {

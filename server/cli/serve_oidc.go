@@ -12,7 +12,7 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"quorumlab/internal/datadir"
+	"quorumlab/internal/readable"
 	"quorumlab/internal/saved"
 	"quorumlab/server/workshop/remote"
 	"quorumlab/server/workshop/sso"
@@ -112,7 +112,7 @@ func readSecret(path string) (string, error) {
 		data, err = io.ReadAll(io.LimitReader(file, maxSecretBytes+1))
 	}
 	if err != nil {
-		return "", fmt.Errorf("cannot read %s: %w", path, datadir.Cause(err))
+		return "", fmt.Errorf("cannot read %s: %w", path, readable.WithoutPath(err))
 	} else if len(data) > maxSecretBytes {
 		return "", fmt.Errorf("%s is larger than %d KiB", path, maxSecretBytes>>10)
 	}

@@ -62,7 +62,7 @@ func (f files) ReadFile(name string) ([]byte, error) {
 	file := filepath.Join(f.name, name)
 	data, err := f.readWithinLimit(name)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", readable.Text(file), withoutPath(err))
+		return nil, fmt.Errorf("%s: %w", readable.Text(file), readable.WithoutPath(err))
 	}
 	if slices.Contains(dataExtensions, path.Ext(name)) {
 		return TextOrBytes(data), nil
@@ -96,19 +96,11 @@ func (f files) readWithinLimit(name string) ([]byte, error) {
 	return fs.ReadFile(f.FS, name)
 }
 
-// withoutPath removes the system call and the relative path from the error of a filesystem.
-func withoutPath(err error) error {
-	if located, ok := errors.AsType[*fs.PathError](err); ok {
-		return located.Err
-	}
-	return err
-}
-
 // CheckDir returns an error unless dir is a directory.
 func CheckDir(dir string) error {
 	switch info, err := os.Stat(dir); {
 	case err != nil:
-		return fmt.Errorf("%s: %w", readable.Text(dir), withoutPath(err))
+		return fmt.Errorf("%s: %w", readable.Text(dir), readable.WithoutPath(err))
 	case !info.IsDir():
 		return fmt.Errorf("%s is a file; expected a directory", readable.Text(dir))
 	}

@@ -115,7 +115,7 @@ func CheckNames(files fs.FS, root, name string) error {
 	for _, entry := range entries {
 		_, err := fs.Stat(files, entry.Name())
 		if err != nil && !isForPeopleOrTools(entry.Name()) { // a broken link may stand for a lesson or an exercise
-			errs = append(errs, fmt.Errorf("%s: %w", readable.Text(path.Join(root, entry.Name())), withoutPath(err)))
+			errs = append(errs, fmt.Errorf("%s: %w", readable.Text(path.Join(root, entry.Name())), readable.WithoutPath(err)))
 		}
 		if file := path.Join(entry.Name(), name); YAML(files, file) == file {
 			errs = append(errs, misnamed(files, root, entry.Name(), name))

@@ -36,7 +36,7 @@ func RefuseUnread(files fs.FS, root, dir, rule string, isUnread func(name string
 		switch {
 		case errors.Is(err, fs.ErrNotExist), err == nil && file == dir:
 		case err != nil:
-			errs = append(errs, fmt.Errorf("%s: %w", readable.Text(path.Join(root, file)), withoutPath(err)))
+			errs = append(errs, fmt.Errorf("%s: %w", readable.Text(path.Join(root, file)), readable.WithoutPath(err)))
 		case entry.IsDir() && (isForPeopleOrTools(entry.Name()) || strings.Count(name, "/")+1 >= maxDepth):
 			return fs.SkipDir
 		case !entry.IsDir() && !isForPeopleOrTools(entry.Name()) && isUnread(name):

@@ -68,7 +68,7 @@ func (r *Record) Contradictions(s *Script) (contradictions []string) {
 	return contradictions
 }
 
-// VerifiedFile is where package verified keeps [Repository.VerifiedLessons].
+// VerifiedFile stores [Repository.VerifiedLessons].
 const VerifiedFile = "internal/course/content/verified/lessons.txt"
 
 // VerifiedLessons lists the lessons whose blocks all ran on real etcd and printed what the lesson shows, each with the

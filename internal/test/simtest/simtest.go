@@ -9,7 +9,7 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// Simulation is a *lab.World.
+// Simulation is a *cluster.World.
 type Simulation interface{ RunTick() }
 
 // Until runs ticks until done returns true, and reports whether that happened within limit of virtual time.

@@ -89,17 +89,15 @@ type Code string
 
 // The codes that occur.
 const (
-	DeadlineExceeded   Code = "DeadlineExceeded"
-	Unavailable        Code = "Unavailable"
-	InvalidArgument    Code = "InvalidArgument"
-	OutOfRange         Code = "OutOfRange"
-	FailedPrecondition Code = "FailedPrecondition"
-	ResourceExhausted  Code = "ResourceExhausted"
-	NotFound           Code = "NotFound"
-	PermissionDenied   Code = "PermissionDenied"
-	Unauthenticated    Code = "Unauthenticated"
-	Unknown            Code = "Unknown"
-	Canceled           Code = "Canceled"
+	DeadlineExceeded  Code = "DeadlineExceeded"
+	Unavailable       Code = "Unavailable"
+	InvalidArgument   Code = "InvalidArgument"
+	OutOfRange        Code = "OutOfRange"
+	ResourceExhausted Code = "ResourceExhausted"
+	NotFound          Code = "NotFound"
+	PermissionDenied  Code = "PermissionDenied"
+	Unknown           Code = "Unknown"
+	Canceled          Code = "Canceled"
 )
 
 // Error is how a call failed. Desc is etcd's own text ("etcdserver: request

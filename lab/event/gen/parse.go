@@ -8,6 +8,7 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"maps"
 	"path/filepath"
 	"reflect"
 	"regexp"
@@ -137,6 +138,8 @@ func (s *schema) add(spec *ast.TypeSpec, comment *ast.CommentGroup) error {
 	return nil
 }
 
+var knownTag = regexp.MustCompile(`(json|enum|ts|encode):"[^"]*" ?`)
+
 func (s *schema) addField(d *declaration, syntax *ast.Field) error {
 	if len(syntax.Names) != 1 || syntax.Tag == nil {
 		return errors.New("needs one name and a json tag")
@@ -158,16 +161,18 @@ func (s *schema) addField(d *declaration, syntax *ast.Field) error {
 	switch {
 	case key == "" || key == "t" || key == "type" || isTaken:
 		return errors.New("needs an unused JSON key")
+	case knownTag.ReplaceAllString(string(tag), "") != "":
+		return errors.New("has an unknown tag; the tags are json, enum, ts and encode")
 	case f.doc == "":
 		return errors.New("needs a comment")
 	case !isSupported:
-		return fmt.Errorf("has the unsupported type %s", f.goType)
+		return fmt.Errorf("must have one of the types %s", strings.Join(slices.Sorted(maps.Keys(kinds)), ", "))
 	case !f.encoded && !d.frequent:
 		return errors.New(`has encode:"no", which only the encoder of a frequent event obeys`)
 	}
 	if d.isEvent() {
 		if shared, ok := s.keys[key]; ok && shared != f.goType {
-			return fmt.Errorf("must have the type %s, like %q in other events", shared, key)
+			return fmt.Errorf("must have the type %s, like %q in other events, or another key", shared, key)
 		}
 		s.keys[key] = f.goType
 	}

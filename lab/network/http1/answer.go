@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"net/http"
-	"slices"
 	"strings"
 )
 
@@ -19,9 +18,8 @@ type Answer struct {
 	// connection's error.
 	Body io.Reader
 	// Length is of the body, -1 if only its end will tell.
-	Length  int64
-	Chunked bool
-	keep    bool
+	Length int64
+	keep   bool
 }
 
 // ErrNotHTTP is an answer that does not begin as HTTP does.
@@ -73,7 +71,7 @@ func answerOf(r *http.Response, lines []string) *Answer {
 		Line: r.Proto + " " + r.Status, Status: r.StatusCode, Minor: r.ProtoMinor, Body: r.Body, keep: !r.Close,
 	}
 	if r.Body != http.NoBody {
-		a.Length, a.Chunked = r.ContentLength, slices.Contains(r.TransferEncoding, "chunked")
+		a.Length = r.ContentLength
 	}
 	if lines == nil {
 		a.Header = headerOf(r.Header)

@@ -251,7 +251,7 @@ func ReadRequest(r *bufio.Reader, more func() error) (*Request, error) {
 	case err != nil:
 		return nil, refusalOf(err)
 	case request.Host == "" && request.ProtoAtLeast(1, 1):
-		return nil, &Refusal{http.StatusBadRequest, "missing required Host header"}
+		return nil, &Refusal{http.StatusBadRequest}
 	case more != nil && strings.EqualFold(request.Header.Get("Expect"), "100-continue"):
 		if err := more(); err != nil {
 			return nil, err

@@ -21,7 +21,6 @@ const (
 type Request struct {
 	Method, Target string
 	Path, Query    string
-	Minor          int // of HTTP/1.Minor
 	Header         Header
 	Body           []byte
 	Remote         string // the client's address, if Serve read it
@@ -29,10 +28,7 @@ type Request struct {
 
 // Refusal is a request that is answered before anybody looks at it; the
 // connection ends after it.
-type Refusal struct {
-	Status int
-	Text   string // behind the status, if any
-}
+type Refusal struct{ Status int }
 
 func (r *Refusal) Error() string { return fmt.Sprintf("%d %s", r.Status, StatusText(r.Status)) }
 
@@ -53,7 +49,7 @@ func requestOf(r *http.Request) (*Request, error) {
 		return nil, tooLarge
 	}
 	return &Request{
-		Method: r.Method, Target: r.RequestURI, Path: r.URL.Path, Query: r.URL.RawQuery, Minor: r.ProtoMinor,
+		Method: r.Method, Target: r.RequestURI, Path: r.URL.Path, Query: r.URL.RawQuery,
 		Header: append(Header{{"Host", r.Host}}, headerOf(r.Header)...), Body: body, Remote: r.RemoteAddr,
 	}, nil
 }

@@ -12,7 +12,6 @@ import (
 	"net"
 	"slices"
 	"sync"
-	"time"
 
 	"quorumlab/lab/network"
 )
@@ -22,11 +21,8 @@ import (
 type Wire interface {
 	net.Conn
 	Label(network.Label)
-	Remember(msg string)
-	Recall() string
 	RemoteHost() string
 	Gone() bool
-	SetUserTimeout(time.Duration)
 }
 
 var (
@@ -46,20 +42,11 @@ type Conn struct {
 // Label names a message that the next Write holds.
 func (c *Conn) Label(l network.Label) { c.wire.Label(l) }
 
-// Remember and Recall are the network's (see network.Conn).
-func (c *Conn) Remember(msg string) { c.wire.Remember(msg) }
-
-// Recall takes the oldest note, "" if there is none.
-func (c *Conn) Recall() string { return c.wire.Recall() }
-
 // RemoteHost is the name of the machine at the other end.
 func (c *Conn) RemoteHost() string { return c.wire.RemoteHost() }
 
 // Gone tells whether the connection below is at an end.
 func (c *Conn) Gone() bool { return c.wire.Gone() }
-
-// SetUserTimeout is the network's.
-func (c *Conn) SetUserTimeout(d time.Duration) { c.wire.SetUserTimeout(d) }
 
 // Write encrypts p and sends it.
 func (c *Conn) Write(p []byte) (int, error) {

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"quorumlab/internal/datadir"
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop/store/sqldb"
 )
 
@@ -41,7 +42,7 @@ func Backup(ctx context.Context, dir, path string) error {
 // release that wrote it can still open it.
 func Restore(ctx context.Context, folder, backup string) (before string, err error) {
 	if _, err := os.Stat(backup); err != nil { // before a mistyped command creates the directory
-		return "", fmt.Errorf("cannot restore %s: %w", backup, datadir.Cause(err))
+		return "", fmt.Errorf("cannot restore %s: %w", backup, readable.WithoutPath(err))
 	}
 	release, err := sqldb.LockDirectory(ctx, folder)
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 
 	"quorumlab/internal/datadir"
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop/postgres"
 	"quorumlab/server/workshop/store/labstore"
 	"quorumlab/server/workshop/store/sqldb"
@@ -23,7 +24,7 @@ var errTargetHasData = errors.New("the target already has data. Move to an empty
 func MoveToPostgres(ctx context.Context, dir, url string, progress func(TableCopy)) error {
 	path := filepath.Join(dir, sqldb.SqliteName)
 	if _, err := os.Stat(path); err != nil {
-		return fmt.Errorf("no database to move: %s: %w", path, datadir.Cause(err))
+		return fmt.Errorf("no database to move: %s: %w", path, readable.WithoutPath(err))
 	}
 	db, _, err := sqldb.OpenExisting(ctx, path)
 	if err != nil {
@@ -137,7 +138,7 @@ func (s *Store) exportFile(ctx context.Context, path string) error {
 	}
 	staging, err := os.MkdirTemp(filepath.Dir(path), filepath.Base(path)+".partial-")
 	if err != nil {
-		return fmt.Errorf("cannot write %s: %w", path, datadir.Cause(err))
+		return fmt.Errorf("cannot write %s: %w", path, readable.WithoutPath(err))
 	}
 	defer os.RemoveAll(staging)
 	if err := s.export(ctx, staging, func(TableCopy) {}); err != nil {

@@ -14,7 +14,7 @@ import (
 	"github.com/andybalholm/brotli"
 	"github.com/klauspost/compress/gzip"
 
-	"quorumlab/internal/datadir"
+	"quorumlab/internal/readable"
 	"quorumlab/server/engine"
 	"quorumlab/server/released"
 	"quorumlab/server/site"
@@ -85,7 +85,7 @@ func compressLab(load func() ([]byte, error)) ([]byte, error) {
 func AddLab(ctx context.Context, store *store.Store, path string) (string, error) {
 	wasm, err := readLab(path)
 	if err != nil {
-		return "", fmt.Errorf("cannot read %s: %w", path, datadir.Cause(err))
+		return "", fmt.Errorf("cannot read %s: %w", path, readable.WithoutPath(err))
 	}
 	used, err := store.Labs.UsedLabs(ctx)
 	if err != nil {

@@ -55,7 +55,7 @@ func inBubble(t *testing.T, seed uint64, body Body) (problems []string) {
 	return problems
 }
 
-// Decide applies the rule of package triage to a test. If $WASM_SEED is set, it only runs inWasm, with that seed.
+// Decide applies engine.Triage to a test. If $WASM_SEED is set, it only runs inWasm, with that seed.
 func Decide(t *testing.T, seed uint64, natively func() engine.TriageRun, inWasm func(seed uint64) (problem string)) {
 	t.Helper()
 	// Without the lab or its player, inWasm would skip the test, which looks like a pass.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"quorumlab/internal/datadir"
+	"quorumlab/internal/readable"
 	"quorumlab/server/workshop"
 )
 
@@ -55,7 +56,7 @@ func WriteBackup(ctx context.Context, db *sql.DB, path string) error {
 	defer os.Remove(partial)
 	// SQLite would create a world-readable file.
 	if err := datadir.Write(partial, strings.NewReader("")); err != nil {
-		return fmt.Errorf("cannot write %s: %w", path, datadir.Cause(err))
+		return fmt.Errorf("cannot write %s: %w", path, readable.WithoutPath(err))
 	}
 	if _, err := db.ExecContext(ctx, "VACUUM INTO ?", partial); err != nil {
 		return fmt.Errorf("cannot copy the database to %s: %w", path, err)
