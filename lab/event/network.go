@@ -16,7 +16,7 @@ type SendEvent struct {
 	Commit  uint64 `json:"commit,omitempty"`  // the leader's commit index
 	Granted bool   `json:"granted,omitempty"` // the reply grants a vote
 	OK      bool   `json:"ok,omitempty"`      // the reply reports success; a refused vote also has it
-	Bytes   int64  `json:"bytes,omitempty"`   // the size of a snapshot
+	Bytes   int64  `json:"bytes,omitempty"`   // the size of the message
 	Method  string `json:"method,omitempty"`  // the method of a call
 	Key     string `json:"key,omitempty"`     // the key of a call
 }

@@ -776,7 +776,7 @@ export interface SendEvent extends Base<"send"> {
   readonly granted?: boolean;
   /** The reply reports success; a refused vote also has it. */
   readonly ok?: boolean;
-  /** The size of a snapshot. */
+  /** The size of the message. */
   readonly bytes?: number;
   /** The method of a call. */
   readonly method?: string;
