@@ -146,3 +146,27 @@ func TestAuditRejectsEveryDamageOfTheCatalog_slow(t *testing.T) {
 	}
 	checkAttempts(t, 1, cases)
 }
+
+// The member list has the new peer URLs, but server-2 has not heard of them, and the others still read their dead streams.
+func TestAuditNamesAMemberThatDialsAnOldAddress(t *testing.T) {
+	e, err := exercises.Find("new-addresses")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const script = `for n in 1 2 3; do ssh server-$n "ip addr add 10.0.0.1$n/24 dev eth0
+  sed -i 's/10.0.0.1/10.0.0.5/g; /LISTEN_PEER/s/10.0.0.5./0.0.0.0/' /etc/etcd/etcd.env; systemctl restart etcd"; done; sleep 10
+ssh server-2 'for end in dport sport; do iptables -A INPUT -p tcp --$end 2380 -j DROP; done'; sleep 5
+for n in 1 2 3; do etcdctl member update $(etcdctl member list | grep server-$n | cut -d, -f1) --peer-urls http://10.0.0.5$n:2380; done
+sleep 1; for n in 1 2 3; do ssh server-$n "ip addr del 10.0.0.1$n/24 dev eth0; iptables -F"; done; sleep 90
+`
+	checkAttempts(t, 1, []attemptCase{{
+		name:    "old address",
+		forSeed: func(uint64) (*exercises.Exercise, string) { return e, script },
+		problem: func(v *engine.Verdict) string {
+			if seen := v.Steps[2].Seen; !strings.Contains(seen, "which server-2 still dials, has been missing") {
+				return "the feedback is: " + seen
+			}
+			return ""
+		},
+	}})
+}

@@ -237,6 +237,9 @@ func (i Inspection) Auth() api.AuthState { return i.m.machine.auth.Snapshot() }
 // Leases returns the leases, ordered by ID.
 func (i Inspection) Leases() []lease.Lease { return i.m.machine.leases.Snapshot() }
 
+// URLsOf returns the URLs at which the member dials a peer. They are outdated until it has applied a `member update`.
+func (i Inspection) URLsOf(peer uint64) []string { return i.m.transport.Peer(peer).URLs }
+
 // StreamAddresses returns the IP addresses of the stream on which the member sends to a peer, or "" if none is open.
 func (i Inspection) StreamAddresses(peer uint64) (local, remote string) {
 	return i.m.transport.StreamAddresses(peer)

@@ -30,6 +30,25 @@ func (s *survey) lostAddress(from, to *seat) (causes []cause) {
 	return causes
 }
 
+// outdatedPeerURL reports a member that has missed a change of another's peer URL, and dials an address that is gone.
+// The other would dial instead, unless it is still reading from a stream that has stalled.
+func (s *survey) outdatedPeerURL(from, to *seat) []cause {
+	urls := from.node.Process.Inspect().URLsOf(to.node.ID)
+	if len(urls) == 0 {
+		return nil
+	}
+	dialed := parseAddress(urls[0])
+	if dialed == to.peerURL || s.Host(from.name).Trace(dialed.host, dialed.port).Machine != "" {
+		return nil
+	}
+	return []cause{{
+		kind: "address", lesson: onPeerURLs, evidence: evidence{member: from.name},
+		lead:   fmt.Sprintf("%s has not applied the new peer URL of %s.", from.name, to.name),
+		clause: fmt.Sprintf("The address %s, which %s still dials, {is} missing from %s", code(dialed.host), from.name, to.name),
+		origin: s.originOf(to.name, event.ChangedUndone, string(nettools.Address), dialed.host),
+	}}
+}
+
 // wrongScheme reports a peer URL that disagrees with its member's listener about TLS. Either may have changed last.
 func (s *survey) wrongScheme(one *seat) cause {
 	listener := "requires TLS"

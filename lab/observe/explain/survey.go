@@ -212,6 +212,8 @@ func (s *survey) wire(from, to *seat) wire {
 		}
 	case s.dial(from, to) != nil && s.dial(to, from) != nil:
 		w.obstacles = slices.Concat(s.dial(from, to), s.dial(to, from))
+	default:
+		w.obstacles = s.outdatedPeerURL(from, to)
 	}
 	s.wires[[2]*seat{from, to}] = w
 	return w
@@ -261,7 +263,9 @@ func (s *survey) peerHandshake(from, to *seat) []cause {
 	}
 	client, server := peer(from), peer(to)
 	client.config = from.node.Process.Inspect().PeerDialer(to.peerURL.host, to.peerURL.port)
-	if !from.node.Process.Inspect().HasMember(to.node.ID) { // it has no URL of its own for that peer yet
+	isCurrent := func(url string) bool { return parseAddress(url).String() == to.peerURL.String() }
+	if own := from.node.Process.Inspect(); !own.HasMember(to.node.ID) || !slices.ContainsFunc(own.URLsOf(to.node.ID), isCurrent) {
+		// It has no URL of its own for that address yet.
 		client.config = forScheme(client.config, to.peerURL.scheme)
 	}
 	_, server.config = to.node.Process.Inspect().Listeners()
