@@ -11,7 +11,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"time"
 )
 
@@ -128,22 +127,6 @@ type Recording struct {
 	Seed     uint64    `json:"seed"`
 	Inputs   []Input   `json:"inputs"`
 	Ticks    int       `json:"ticks"`
-}
-
-// Read parses and checks a recording; name is used in errors only.
-func Read(r io.Reader, name string) (*Recording, error) {
-	text, err := io.ReadAll(io.LimitReader(r, MaxBytes+1))
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	if len(text) > MaxBytes {
-		return nil, fmt.Errorf("%s: a recording must not exceed %d bytes", name, MaxBytes)
-	}
-	rec, err := Parse(text)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", name, err)
-	}
-	return rec, nil
 }
 
 // Parse reads a recording from its JSON text and checks it; an error names the

@@ -83,12 +83,6 @@ func TestMachines(t *testing.T) {
 	}
 }
 
-func TestReadIsBounded(t *testing.T) {
-	if _, err := Read(strings.NewReader(strings.Repeat(" ", MaxBytes+1)), "big.json"); err == nil || !strings.Contains(err.Error(), "big.json: a recording must not exceed") {
-		t.Errorf("got %v", err)
-	}
-}
-
 func TestCanonical(t *testing.T) {
 	for in, want := range map[string]string{
 		`{"b": 1, "a": [true, null, "é<&>"]}`: `{"a":[true,null,"é<&>"],"b":1}`,

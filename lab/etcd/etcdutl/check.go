@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"path"
 
-	"quorumlab/lab/etcd/tool"
-
 	"github.com/spf13/cobra"
+
+	"quorumlab/lab/etcd/tool"
 )
 
 // check exists only in version 3.5. The lab has no v2 API, so no data directory can have v2 content.

@@ -30,7 +30,8 @@ var (
 	ErrSortOption    = &Error{"InvalidArgument", "etcdserver: invalid sort option"}
 )
 
-// CheckLimit is Check with another value of --max-txn-ops.
+// CheckLimit refuses a transaction that no store could carry out: one with more than maxOps requests, with a request
+// that lacks its key, or with two that change the same key.
 func CheckLimit(r *api.TxnRequest, maxOps int) error {
 	if err := checkTxn(r, maxOps); err != nil {
 		return err

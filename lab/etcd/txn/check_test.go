@@ -66,10 +66,10 @@ func TestCheck(t *testing.T) {
 		"as many as may be, one of them nested":     {append(gets(OpsMax-2), either(ops{get("a")}, nil)), nil},
 		"as many as may be, two of them nested one": {append(gets(OpsMax-1), either(ops{get("a")}, nil)), ErrTooManyOps},
 	} {
-		if err := Check(&api.TxnRequest{Success: c.list}); !errors.Is(err, c.want) {
+		if err := CheckLimit(&api.TxnRequest{Success: c.list}, OpsMax); !errors.Is(err, c.want) {
 			t.Errorf("%s: %v, want %v", name, err, c.want)
 		}
-		if err := Check(&api.TxnRequest{Failure: c.list}); !errors.Is(err, c.want) {
+		if err := CheckLimit(&api.TxnRequest{Failure: c.list}, OpsMax); !errors.Is(err, c.want) {
 			t.Errorf("%s, in the other list: %v, want %v", name, err, c.want)
 		}
 	}
@@ -77,10 +77,10 @@ func TestCheck(t *testing.T) {
 	for range OpsMax + 1 {
 		many.Compare = append(many.Compare, &api.Compare{Key: []byte("a")})
 	}
-	if err := Check(many); !errors.Is(err, ErrTooManyOps) {
+	if err := CheckLimit(many, OpsMax); !errors.Is(err, ErrTooManyOps) {
 		t.Errorf("many conditions: %v", err)
 	}
-	if err := Check(&api.TxnRequest{Compare: []*api.Compare{{}}}); !errors.Is(err, ErrEmptyKey) {
+	if err := CheckLimit(&api.TxnRequest{Compare: []*api.Compare{{}}}, OpsMax); !errors.Is(err, ErrEmptyKey) {
 		t.Errorf("a condition on no key: %v", err)
 	}
 }
@@ -122,8 +122,3 @@ func TestRequestRoundTrip(t *testing.T) {
 		t.Errorf("through the gateway: %s, %v", api.MarshalGateway(&named), err)
 	}
 }
-
-// Check refuses a transaction that no store could carry out: with too many
-// requests, or with one that lacks its key, or with two that change the same
-// key.
-func Check(r *api.TxnRequest) error { return CheckLimit(r, OpsMax) }

@@ -378,7 +378,7 @@ func againstModel(t *testing.T, seed int64) {
 			continue
 		}
 		q := r.txn(2)
-		if Check(q) != nil {
+		if CheckLimit(q, OpsMax) != nil {
 			continue
 		}
 		p := m.begin()

@@ -234,28 +234,13 @@ func FuzzReadRequest(f *testing.F) {
 	f.Add("POST /p?q=%41 HTTP/1.1\r\nHost: m1\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nab\r\n0\r\n\r\n")
 	f.Add("GET http://m1:2379/x HTTP/1.1\r\nHost: m1\r\nContent-Length: 4\r\nExpect: 100-continue\r\n\r\nabcd")
 	f.Fuzz(func(t *testing.T, text string) {
-		q, err := ReadRequest(bufio.NewReader(strings.NewReader(text)), nil)
+		request, err := http.ReadRequest(bufio.NewReader(strings.NewReader(text)))
+		if err != nil {
+			return
+		}
+		q, err := requestOf(request)
 		if err == nil && (q.Method == "" || strings.ContainsAny(q.Method, " \r\n") || len(q.Body) > len(text)) {
 			t.Errorf("%q: %+v", text, q)
 		}
 	})
-}
-
-// ReadRequest reads one request with its body. A *Refusal says what to answer
-// to one that is malformed or too large; other errors are the connection's.
-// more, if not nil, is called before a body is read that the client holds back
-// until it is asked for (Expect: 100-continue).
-func ReadRequest(r *bufio.Reader, more func() error) (*Request, error) {
-	request, err := http.ReadRequest(r)
-	switch {
-	case err != nil:
-		return nil, refusalOf(err)
-	case request.Host == "" && request.ProtoAtLeast(1, 1):
-		return nil, &Refusal{http.StatusBadRequest}
-	case more != nil && strings.EqualFold(request.Header.Get("Expect"), "100-continue"):
-		if err := more(); err != nil {
-			return nil, err
-		}
-	}
-	return requestOf(request)
 }

@@ -7,9 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/internal/readable"
-
 	"go.starlark.net/starlark"
+
+	"quorumlab/internal/readable"
 )
 
 const (

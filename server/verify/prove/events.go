@@ -85,8 +85,8 @@ func (o *Observer) Counts() (answered, failed int) {
 	return answered, o.failed
 }
 
-// LinearizableWithin is [Observer.Linearizable] with a limit on the steps of the search instead of its duration, so the
-// result does not depend on the machine or its load.
+// LinearizableWithin judges the history so far. It limits the steps of the search instead of its duration, so the result
+// does not depend on the machine or its load. Beyond the limit, is is true and known is false.
 func (o *Observer) LinearizableWithin(steps int) (is, known bool) {
 	limited := model
 	limited.Step = func(state, in, out any) (bool, any) {

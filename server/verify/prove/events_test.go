@@ -3,9 +3,6 @@ package prove
 import (
 	"fmt"
 	"testing"
-	"time"
-
-	"github.com/anishathalye/porcupine"
 
 	"quorumlab/lab/event"
 )
@@ -34,9 +31,6 @@ func TestObserver(t *testing.T) {
 		for _, e := range append(append([]event.Event{}, written...), c.then...) {
 			o.Observe(&e)
 		}
-		if is, known := o.Linearizable(time.Second); is != c.want || !known {
-			t.Errorf("%s: linearizable %v, known %v", name, is, known)
-		}
 		if is, known := o.LinearizableWithin(100); is != c.want || !known {
 			t.Errorf("%s, within 100 steps: linearizable %v, known %v", name, is, known)
 		}
@@ -59,11 +53,4 @@ func TestLostWritesDoNotExhaustTheSearch(t *testing.T) {
 	if is, known := o.LinearizableWithin(1000); !is || !known {
 		t.Errorf("linearizable %v, known %v", is, known)
 	}
-}
-
-// Linearizable judges the history so far. A history that cannot be judged in
-// the time given counts as linearizable, as known is false then.
-func (o *Observer) Linearizable(atMost time.Duration) (is, known bool) {
-	result := porcupine.CheckOperationsTimeout(model, o.history(), atMost)
-	return result != porcupine.Illegal, result != porcupine.Unknown
 }
