@@ -226,24 +226,49 @@ func succeededOf(m *Model, a arguments) starlark.Value {
 }
 
 func askedOf(m *Model, a arguments) starlark.Value {
-	var all []starlark.Value
+	deeds := deedsOf(m, a)
 	key, _ := a.named()
-	for _, d := range deedsOf(m, a) {
-		has := func(trait string) starlark.Value { return starlark.Bool(strings.Contains(d.traits, trait)) }
-		var down []starlark.Value
-		for _, mb := range d.down {
-			down = append(down, memberValue{m, mb})
-		}
-		all = append(all, record{kind: "request", subject: "the " + requestName(a) + through(a), fields: starlark.StringDict{
-			"done": starlark.Bool(d.carriedOut()), "outcome": starlark.String(d.outcome), "value": starlark.String(d.value),
-			"member": m.memberOrNone(m.byName[d.member]), "asked_rev": number(d.rev), "compares": starlark.Bool(d.compares),
-			"serializable": starlark.Bool(d.serializable), "at": seconds(d.atMicros),
-			"client_cert": has("client-cert"), "insecure": has("insecure"), "keys_only": has("keys-only"),
-			"repeats": starlark.Bool(d.repeats), "guarded": starlark.Bool(d.isGuarded()), "found": starlark.Bool(d.found(m, key)),
-			"down": starlark.NewList(down), "cause": stringOrNone(string(d.cause), d.cause != ""),
-		}})
+	subject := "the " + requestName(a) + through(a)
+	all := make([]starlark.Value, len(deeds))
+	for i, d := range deeds {
+		all[i] = record{kind: "request", subject: subject, compute: func(name string) starlark.Value { return d.field(m, key, name) }}
 	}
 	return starlark.NewList(all)
+}
+
+// field returns a field of a request that asked() has selected by a key, or nil if there is no such field.
+func (d *deed) field(m *Model, key, name string) starlark.Value {
+	switch name {
+	case "done":
+		return starlark.Bool(d.carriedOut())
+	case "outcome":
+		return starlark.String(d.outcome)
+	case "value":
+		return starlark.String(d.value)
+	case "member":
+		return m.memberOrNone(m.byName[d.member])
+	case "asked_rev":
+		return number(d.rev)
+	case "compares":
+		return starlark.Bool(d.compares)
+	case "serializable":
+		return starlark.Bool(d.serializable)
+	case "at":
+		return seconds(d.atMicros)
+	case "client_cert", "insecure", "keys_only":
+		return starlark.Bool(strings.Contains(d.traits, strings.ReplaceAll(name, "_", "-")))
+	case "repeats":
+		return starlark.Bool(d.repeats)
+	case "guarded":
+		return starlark.Bool(d.isGuarded())
+	case "found":
+		return starlark.Bool(d.found(m, key))
+	case "down":
+		return m.memberList(d.down)
+	case "cause":
+		return stringOrNone(string(d.cause), d.cause != "")
+	}
+	return nil
 }
 
 // retriedOf counts writes that were repeated though nobody knew, or had looked,

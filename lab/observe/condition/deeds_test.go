@@ -196,3 +196,23 @@ func TestRepeatingAnActionDoesNotRepairTheOrder(t *testing.T) {
 			"a.db was saved at 1:13",
 	})
 }
+
+// A step's condition is evaluated again after each request, so its cost for each earlier one must be small.
+func TestAskedAllocatesLittleForEachRequest(t *testing.T) {
+	h := newHistory(3)
+	for id := range uint64(deedsMost) {
+		h.ask(id+1, event.Event{Method: "Range", Key: "a", Member: "m1"}, event.Event{OK: true})
+	}
+	c, err := Compile(`len([r for r in asked("get", "a") if r.done and not r.found]) == 256`, Position{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	allocations := testing.AllocsPerRun(1, func() {
+		if holds, err := c.Holds(&h.model); !holds {
+			t.Errorf("the condition is false: %v", err)
+		}
+	})
+	if each := allocations / deedsMost; each > 3 {
+		t.Errorf("%.1f allocations for each request", each)
+	}
+}

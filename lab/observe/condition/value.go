@@ -74,6 +74,8 @@ type record struct {
 	kind    string
 	subject string // how feedback names it; empty if there is only one of its kind
 	fields  starlark.StringDict
+	// compute replaces fields. A condition reads one or two fields of hundreds of requests, after each further request.
+	compute func(name string) starlark.Value
 	summary string // if set, feedback says this instead of describing a field
 }
 
@@ -93,11 +95,29 @@ func (r record) Freeze()               {}
 func (r record) Truth() starlark.Bool  { return true }
 func (r record) Hash() (uint32, error) { return 0, fmt.Errorf("a %s cannot be a key", r.kind) }
 
+// field returns nil if there is no such field.
+func (r record) field(name string) starlark.Value {
+	if r.compute != nil {
+		return r.compute(name)
+	}
+	return r.fields[name]
+}
+
 // Attr answers a field; nil, nil means there is no such one.
-func (r record) Attr(name string) (starlark.Value, error) { return r.fields[name], nil }
+func (r record) Attr(name string) (starlark.Value, error) { return r.field(name), nil }
 
 // AttrNames lists the fields, for error messages.
-func (r record) AttrNames() []string { return r.fields.Keys() }
+func (r record) AttrNames() (names []string) {
+	if r.compute == nil {
+		return r.fields.Keys()
+	}
+	for _, field := range sortedKeys(recordFields) {
+		if name, ok := strings.CutPrefix(field, r.kind+"."); ok {
+			names = append(names, name)
+		}
+	}
+	return names
+}
 
 func stringOrNone(s string, ok bool) starlark.Value {
 	if !ok {

@@ -231,19 +231,19 @@ func (f *facts) addAttribute(v memberValue, name string) {
 }
 
 func (f *facts) addField(r record, name string) {
-	outcome := words0(r.fields["outcome"])
+	outcome := words0(r.field("outcome"))
 	switch {
-	case r.fields[name] == nil:
+	case r.field(name) == nil:
 	case r.summary != "":
 		f.add(r.subject, r.summary)
 	case r.kind == "object" && name == "ready":
-		f.add(r.subject, fmt.Sprintf("has %s of %s ready", r.fields["ready"], r.fields["wanted"]))
-	case name == "done" && outcome == acknowledged && !bool(r.fields[name].Truth()):
+		f.add(r.subject, fmt.Sprintf("has %s of %s ready", r.field("ready"), r.field("wanted")))
+	case name == "done" && outcome == acknowledged && !bool(r.field(name).Truth()):
 		f.add(r.subject, "was skipped, because its transaction took the other branch")
 	case name == "done" || name == "outcome" || name == "cause":
-		f.add(r.subject, cmp.Or(causeWords[event.Cause(words0(r.fields["cause"]))], outcomeWords[outcome]))
+		f.add(r.subject, cmp.Or(causeWords[event.Cause(words0(r.field("cause")))], outcomeWords[outcome]))
 	default:
-		f.add(r.subject, fill(fieldWords[r.kind+"."+name], r.fields[name]))
+		f.add(r.subject, fill(fieldWords[r.kind+"."+name], r.field(name)))
 	}
 }
 
@@ -363,11 +363,11 @@ func describeSaved(f *facts, m *Model, a arguments, v starlark.Value) {
 
 func describeReboot(f *facts, m *Model, a arguments, v starlark.Value) {
 	switch machine := machineOf(m, a).(record); {
-	case !bool(machine.fields["on"].Truth()):
+	case !bool(machine.field("on").Truth()):
 		f.addField(machine, "on")
 	case bool(v.Truth()):
 		f.addField(machine, "boots")
-	case !bool(machine.fields["boots"].Truth()):
+	case !bool(machine.field("boots").Truth()):
 		f.addField(machine, "boots")
 		for _, name := range sortedKeys(m.computers) { // the learner may have rebooted the wrong one
 			if other := m.computers[name]; other.boots > 0 {
@@ -457,7 +457,7 @@ func countedRequests(counts func(*deed) bool, outcome string) phrase {
 func describeLatest(f *facts, m *Model, a arguments, counts func(*deed) bool) {
 	if list := askedOf(m, a).(*starlark.List); list.Len() > 0 {
 		latest, field := list.Index(list.Len()-1).(record), "done"
-		if a.text(0) == "get" && bool(latest.fields["done"].Truth()) && !bool(latest.fields["found"].Truth()) {
+		if a.text(0) == "get" && bool(latest.field("done").Truth()) && !bool(latest.field("found").Truth()) {
 			field = "found"
 		}
 		f.addField(latest, field)
