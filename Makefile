@@ -49,8 +49,8 @@ replace = if cmp -s $(1).new $(1); then rm $(1).new; else mv $(1).new $(1); fi
 STATIC_NPM := static/node_modules/.package-lock.json
 WORKER_NPM := server/worker/node_modules/.package-lock.json
 
-.PHONY: help run dev build install lab site netlify worker player native prove release keep fmt tools clean packed real-etcd etcd-releases \
-        bench bench-ratio bench-grading bench-replay bench-waiting bench-steps bench-layout bench-up bench-check bench-class shots pictures lighthouse frames \
+.PHONY: help run dev build install lab site netlify worker native prove release keep fmt tools clean packed real-etcd etcd-releases \
+        bench shots pictures lighthouse frames \
         test test-all test-slow test-build test-go test-postgres test-conformance test-node test-browser test-worker test-exercises \
         test-release verify-hosts lint lint-go lint-web lint-workflows vulncheck list-steps local site-builder server-packages go-version node-version lab-toolchain FORCE
 
@@ -88,7 +88,7 @@ build: site      ## Build dist/quorumlab, which embeds the site and the lab
 install: build   ## Build quorumlab and install it with `go install`
 	$(GO) install ./server/cmd/quorumlab
 
-lab: dist/lab.wasm dist/probe.wasm  ## Build dist/lab.wasm, and dist/probe.wasm for host tests
+lab: dist/lab.wasm dist/probe.wasm dist/engine.js  ## Build dist/lab.wasm, and what tests need to run it
 # The others lack one safeguard each: server/verify/prove has to find that out.
 dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: lab-toolchain
 	@$(COMPILE_LAB) $(if $(filter dist/unsafe%,$@),-tags $(basename $(@F))) -o $@.new ./wasm
@@ -99,6 +99,10 @@ dist/lab.wasm dist/unsafereads.wasm dist/unsafeleases.wasm: lab-toolchain
 dist/tools.wasm: lab-toolchain
 	@$(COMPILE_LAB) -o $@.new ./wasm/internal/toolswasm
 	@$(GO) run ./server/cmd/slim $@.new
+	@$(call replace,$@)
+
+dist/engine.js: $(STATIC_NPM) FORCE
+	@$(GO) run ./static/bundle/cmd/bundle --script static/src/node/engine.ts > $@.new
 	@$(call replace,$@)
 
 dist/probe.wasm: lab-toolchain
@@ -140,7 +144,7 @@ export JOBS LEVEL
 test-go test-node test-browser: export HOST_CHANGED = $(shell .ci/host-changed)
 
 # Servers that tests start must not use a real database.
-test test% verify-hosts prove bench bench-replay bench-waiting bench-steps bench-layout bench-class shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
+test test% verify-hosts prove bench shots pictures frames lighthouse: export QUORUMLAB_DATABASE =
 
 test:            ## Run the linters and the quick tests, and print a summary (JOBS=2)
 	@.ci/steps $(QUICK_STEPS)
@@ -157,7 +161,7 @@ list-steps:
 # The quick tests use the binary of `make run`. The others also need the static site, the Worker and a fake LMS.
 test-build: $(STATIC_NPM)  ## Build what the tests need (LEVEL=quick limits this and other test steps to `make test`)
 	@$(MAKE) -s $(if $(filter quick,$(LEVEL)),local,-j$(JOBS) QUICK=1 LIMITS=1 build worker dist/fakelms $(WORKER_NPM)) \
-	  native player dist/probe.wasm
+	  native dist/engine.js dist/probe.wasm
 
 dist/fakelms: FORCE
 	@$(COMPILE) -ldflags=-w -o $@ ./internal/test/cmd/fakelms
@@ -277,9 +281,6 @@ keep:            ## Store a release's lab, exercises and golden runs (COMMIT=…
 	$(GO) run ./server/cmd/keep $(if $(RUNS),-runs '$(RUNS)') '$(COMMIT)'
 	$(GO) test ./server/released ./server/engine
 
-player: $(STATIC_NPM)  ## Build dist/player.js, which runs exercises in Node
-	$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/player.ts
-
 native:          ## Build the fastest exercise player, for --player 'dist/native.test -test.run=TestPlayer'
 	$(FAST_GO) test -c -vet=off -o dist/native.test ./wasm
 
@@ -319,48 +320,8 @@ fmt: $(STATIC_NPM)  ## Format the code with gofmt and Biome
 	$(GOFMT) -w $(GO_DIRS)
 	.ci/biome --write
 
-bench: build $(STATIC_NPM)  ## Measure simulation speed, frame times and page load; writes dist/bench*.json
-	dist/quorumlab bench --recordings dist/bench > dist/bench-wazero.json
-	node static/test/run.mjs bench
-	node static/test/run.mjs frames > dist/bench-frames.json
-	node static/test/run.mjs earlier > dist/bench-earlier.json
-	node static/test/run.mjs opening > dist/bench-opening.json
-	node static/test/run.mjs paging > dist/bench-paging.json
-	@$(MAKE) -s bench-ratio
-	@$(MAKE) -s bench-grading
-	@$(MAKE) -s bench-replay
-	@$(MAKE) -s bench-waiting
-	@$(MAKE) -s bench-up
-
-bench-up: build  ## Compare `quorumlab up` with a real three-member etcd; needs Linux
-	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench BesideEtcd -benchtime 1x
-
-bench-check: local dist/real-etcd  ## Compare `quorumlab snapshot check` with etcdutl and sha256sum on 1 GiB; needs Linux
-	@$(CONFORMANCE) test $(CONFORMANCE_FLAGS) -run '^$$' -bench 'Check$$' -benchtime 1x ./snapshot
-
-bench-replay: build  ## Measure the opening of a long run, relative to a first prompt
-	@node static/test/run.mjs replaying
-
-bench-waiting: build  ## Measure reloads, branches, grading and play; needs Linux
-	@node static/test/run.mjs waiting
-	@cd server/cmd/quorumlab && BENCH=1 $(GO) test -count=1 -timeout 30m -run '^TestWaiting$$'
-
-bench-steps: build  ## Measure the restore of a lesson's step, relative to its first prompt; needs Linux
-	@node static/test/run.mjs restoring
-
-bench-layout: build $(STATIC_NPM)  ## Measure the test of a layout in the browser and the CLI, and its memory; needs Linux
-	@node static/test/run.mjs layout
-	@$(GO) test -run '^$$' -bench Layout -benchtime 5x ./server/cmd/quorumlab
-
-bench-grading: dist/lab.wasm $(STATIC_NPM)  ## Compare the grading engines in runs per CPU-second
-	@$(GO) run ./internal/test/cmd/benchgrading
-
-bench-ratio: dist/lab.wasm $(STATIC_NPM)  ## Measure the lab's speed in V8 relative to a stored release (RELEASE=c7c4cfd)
-	@$(GO) run ./static/bundle/cmd/bundle --out dist static/src/node/compare.ts
-	@node dist/compare.js dist/lab.wasm server/released/$(or $(RELEASE),c7c4cfd)/lab.wasm.br
-
-bench-class: build  ## Load-test workshop servers (ONLY=single|scale|fleet; BASELINE=FILE compares with a 20261224.1534 binary)
-	$(GO) run ./internal/test/cmd/benchclass $(if $(ONLY),-only '$(ONLY)') $(if $(BASELINE),-baseline '$(BASELINE)')
+bench: $(STATIC_NPM)  ## Run the benchmarks of docs/reference/measurements.md (ONLY=ratio,commands QUICK=1)
+	@GO='$(GO)' .ci/bench '$(ONLY)'
 
 shots: build $(STATIC_NPM)  ## Save screenshots of every page and panel in dist/shots (SCENES="lesson dark 360")
 	node static/test/run.mjs shots $(SCENES)

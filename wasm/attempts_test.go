@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"quorumlab/internal/course/exercises"
-	"quorumlab/internal/test/built"
 	nativetest "quorumlab/internal/test/simtest/native"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/server/engine"
 )
 
@@ -30,18 +30,6 @@ func native(t *testing.T) engine.Executor {
 	sum := sha256.Sum256(nil)
 	command := []string{os.Args[0], "-test.run=^TestPlayer$", lab}
 	player, err := engine.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), runtime.NumCPU())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(player.Close)
-	return player
-}
-
-// inNode plays attempts in lab.wasm. Node has the same events as wazero, and is faster.
-func inNode(t *testing.T) engine.Executor {
-	sum := sha256.Sum256(built.Read(t, "lab.wasm"))
-	command := []string{"node", built.Path(t, "player.js"), built.Path(t, "lab.wasm")}
-	player, err := engine.StartProcesses(t.Context(), command, hex.EncodeToString(sum[:]), 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,8 +62,9 @@ func checkAttempts(t *testing.T, seed uint64, cases []attemptCase) {
 			defer func() { <-turns }()
 			t.Run(c.name, func(t *testing.T) {
 				natively := func() engine.TriageRun { return c.run(t.Context(), player, seed) }
-				node := sync.OnceValue(func() engine.Executor { return inNode(t) })
-				inWasm := func(seed uint64) string { return c.run(t.Context(), node(), seed).Problem }
+				inWasm := func(seed uint64) string {
+					return c.run(t.Context(), engine.Here{Module: testlab.Module(t)}, seed).Problem
+				}
 				nativetest.Decide(t, seed, natively, inWasm)
 			})
 		})

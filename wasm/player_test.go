@@ -27,8 +27,8 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// TestPlayer is no test: it plays one attempt in machine code, as static/src/node/player.ts
-// does in V8, which is quicker by far. It is not deterministic; see engine.Triage.
+// TestPlayer is no test: it plays one attempt in machine code, as engine.Here
+// does in lab.wasm, but several times faster. It is not deterministic; see engine.Triage.
 // `make native` builds it for the --player flag of `quorumlab exercise check` and `probe`.
 func TestPlayer(t *testing.T) {
 	if flag.NArg() != 1 {

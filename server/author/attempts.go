@@ -50,7 +50,7 @@ type Trial struct {
 	known   bool   // the lab has decided it: not a process that died, or ^C
 	refuted string // the player's problem, if lab.wasm had none
 
-	crashed bool                 // the player exited
+	crashed bool                 // the player exited, or the engine failed
 	triaged engine.TriageVerdict // with --reproduce
 
 	messages []string // errors and notes, as "LEVEL: FILE:LINE: …"
@@ -229,7 +229,7 @@ func (c *Check) try(ctx context.Context, list []Attempt, jobs int) ([]Trial, err
 		})
 	}
 	go func() {
-		for _, together := range byBeginning(list, todo) {
+		for _, together := range byBeginning(list, todo, jobs) {
 			if ctx.Err() != nil {
 				break
 			}
@@ -243,9 +243,9 @@ func (c *Check) try(ctx context.Context, list []Attempt, jobs int) ([]Trial, err
 	return trials, errors.Join(ctx.Err(), err)
 }
 
-// byBeginning puts trials together that differ only in what is typed: one
-// process plays their common beginning once (static/src/node/player.ts).
-func byBeginning(list []Attempt, trials []*Trial) (together [][]*Trial) {
+// byBeginning puts trials together that differ only in what is typed, so that one worker simulates their common beginning
+// once. The last groups stay apart, so that every worker has something to do until the end.
+func byBeginning(list []Attempt, trials []*Trial, workers int) (together [][]*Trial) {
 	same := func(a, b *Trial) bool {
 		return a.Seed == b.Seed && list[a.attempt].Exercise == list[b.attempt].Exercise
 	}
@@ -255,7 +255,8 @@ func byBeginning(list []Attempt, trials []*Trial) (together [][]*Trial) {
 			from = i
 		}
 	}
-	return together
+	whole := max(0, len(together)-(workers-1))
+	return slices.AppendSeq(together[:whole:whole], slices.Chunk(slices.Concat(together[whole:]...), 1))
 }
 
 // follow keeps what is done, and tells of it.
@@ -320,6 +321,7 @@ func (t *Trial) Play(ctx context.Context, executor engine.Executor, a *Attempt) 
 	})
 	var lost *engine.Lost
 	t.crashed = errors.As(err, &lost)
+	t.crashed = t.crashed || errors.Is(err, engine.ErrEngine) || errors.Is(err, engine.ErrMemory)
 	t.known, t.messages = ctx.Err() == nil && !t.crashed, nil
 	failures := trace.Failures()
 	for _, text := range failures {

@@ -14,10 +14,10 @@ import (
 	"quorumlab/server/site/course"
 )
 
-// Executors is where attempts are played: in this process, or by a player.
+// Executors is where attempts are played: in the chosen engine, or by a player.
 type Executors struct {
 	Source *course.LabSource
-	Player string // command of the player; empty: this process
+	Player string // command of the player; empty: the engine
 	Jobs   int    // processes of it
 
 	Executor engine.Executor
@@ -64,7 +64,7 @@ func (e *Executors) WithQuotingHint(err error) error {
 func (e *Executors) startPlayer(ctx context.Context, wasm []byte) error {
 	command := strings.Fields(e.Player)
 	if len(command) == 0 {
-		return errors.New("expected a command, such as 'node dist/player.js'")
+		return errors.New("expected a command, such as 'dist/native.test -test.run=TestPlayer'")
 	}
 	file, err := os.CreateTemp("", "lab-*.wasm")
 	if err != nil {
@@ -88,7 +88,7 @@ func (e *Executors) startPlayer(ctx context.Context, wasm []byte) error {
 	return nil
 }
 
-// onDemand is the executor of this process. It compiles the lab when the first attempt needs it.
+// onDemand is the executor without a player. It loads the lab when the first attempt needs it.
 type onDemand func() (*engine.Module, error)
 
 func CompiledOnDemand(ctx context.Context, source *course.LabSource) onDemand {

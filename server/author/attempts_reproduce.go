@@ -49,7 +49,7 @@ func (c *Check) repeatFailure(a *Attempt, failed []Trial) string {
 		}
 	}
 	first := failed[0]
-	onlyThePlayerFailed := c.Reproduce != nil || c.Native || first.crashed
+	onlyThePlayerFailed := c.Reproduce != nil || c.Native || first.crashed && c.Player != ""
 	if c.Confirm != nil || !onlyThePlayerFailed {
 		return c.command(a, first.Seed)
 	}

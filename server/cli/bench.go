@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
+	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/engine"
 	"quorumlab/server/site"
@@ -77,9 +78,9 @@ func BenchCommand(source *course.LabSource) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "bench",
 		Short: "Benchmark the lab on this machine and print the results as JSON",
-		Long: `bench runs the lab under wazero with all events enabled. It measures the
+		Long: `bench runs the lab in one engine with all events enabled. It measures the
 simulation speed of idle clusters, writes per second, the time to replay ten
-minutes, file sizes and WebAssembly memory use. It takes about two minutes.
+minutes, file sizes and WebAssembly memory use. It takes about a minute.
 Run it on an otherwise idle machine.`,
 		Example: `  quorumlab bench > bench.json
 
@@ -113,11 +114,11 @@ func (b *bench) prepare(ctx context.Context, source *course.LabSource) error {
 		return err
 	}
 	start := time.Now()
-	if b.module, err = source.Telling(engine.Compile)(ctx, wasm, source.CacheDir()); err != nil {
+	if b.module, err = source.Module(ctx); err != nil {
 		return err
 	}
 	b.figures = figures{
-		Host: "wazero", Go: runtime.Version(), Machine: runtime.GOOS + "/" + runtime.GOARCH, CPUs: runtime.NumCPU(),
+		Host: b.module.Engine(), Go: runtime.Version(), Machine: runtime.GOOS + "/" + runtime.GOARCH, CPUs: runtime.NumCPU(),
 		Lab:       labFigures{SHA256: b.module.SHA256(), Bytes: int64(len(wasm))},
 		CompileMs: time.Since(start).Milliseconds(),
 		IdleX:     map[string]float64{}, Writes: map[string]float64{}, Replay: map[string]replay{}, Memory: map[string]uint64{},
@@ -219,7 +220,7 @@ func (b *bench) writes(ctx context.Context, clients int) error {
 	t.input(map[string]any{"type": "line", "session": 1, "text": fmt.Sprintf("lab load --clients %d --writes %d", clients, benchWrites)})
 	start := time.Now()
 	for t.exits == 0 && t.err == nil {
-		t.tick()
+		t.advance(recording.MaxTicks)
 	}
 	if t.err != nil {
 		return t.err
@@ -298,7 +299,7 @@ func (b *bench) begin(ctx context.Context, world recording.World) (*timed, error
 		Format: recording.Format, Lab: b.module.SHA256(), World: world, Seed: benchSeed, Inputs: []recording.Input{},
 	}
 	var err error
-	t.run, err = b.module.Start(ctx, t.rec.World, benchSeed, engine.Options{OnEvent: t.see})
+	t.run, err = b.module.Start(ctx, t.rec.World, benchSeed, engine.Options{OnEvent: t.see, Wake: []event.Type{event.Exit}})
 	return t, err
 }
 
@@ -319,16 +320,16 @@ func (t *timed) input(value any) {
 	}
 }
 
-func (t *timed) tick() {
+func (t *timed) advance(ticks int) {
 	if t.err == nil {
-		t.err = t.run.Tick()
-		t.rec.Ticks++
+		t.err = t.run.Advance(ticks)
+		t.rec.Ticks = t.run.Ticks()
 	}
 }
 
 func (t *timed) ticks(n int) error {
-	for range n {
-		t.tick()
+	for end := t.rec.Ticks + n; t.rec.Ticks < end && t.err == nil; {
+		t.advance(end - t.rec.Ticks)
 	}
 	return t.err
 }

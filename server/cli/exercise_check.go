@@ -30,19 +30,18 @@ A command that fails in start or fault fails the check, unless it is written as
 "COMMAND || true" or "! COMMAND". Of a programming exercise, check runs only that
 setup; test its client with "quorumlab up --exercise".
 
-With --player, the lab runs in separate processes, for example in Node.js, which
-takes about half the time. With --keep, results are saved so that an interrupted
-check can resume. A run is repeated only if its lab, exercise or script changed.
+With --keep, results are saved so that an interrupted check can resume. A run is
+repeated only if its lab, exercise or script changed.
 
-A native player, which is built from the source, is faster but not deterministic.
-Use it with --reproduce, and without --keep: its failures count, and check searches
-up to 50 seeds for one that fails without the player, so that you can repeat the
-failure. --confirm lets one more run decide instead, so it misses an attempt that
-fails or crashes only sometimes.`,
+--player is for a native player, which is built from the source. It is faster but
+not deterministic. Use it with --reproduce, and without --keep: its failures count,
+and check searches up to 50 seeds for one that fails without the player, so that
+you can repeat the failure. --confirm lets one more run decide instead, so it misses
+an attempt that fails or crashes only sometimes.`,
 		Example: `  quorumlab exercise check --seeds 50
   quorumlab exercise check exercises/kill-the-leader
   quorumlab exercise check --seeds 1 --attempt solution exercises/kill-the-leader
-  quorumlab exercise check --seeds 200 --player 'node dist/player.js' --keep dist/prove-exercises.jsonl`,
+  quorumlab exercise check --seeds 200 --keep dist/prove-exercises.jsonl`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := CheckSeeds(c.First, c.Seeds, with.Jobs); err != nil {
 				return err

@@ -86,7 +86,7 @@ func (f *fromRun) draft(cmd *cobra.Command) (*author.Draft, *author.Verifier, er
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", f.file, err)
 	}
-	labs, err := f.source.All()
+	labs, err := f.source.Labs(course.Use{})
 	if err != nil {
 		return nil, nil, err
 	}

@@ -57,7 +57,7 @@ every seed. Without arguments, probe tests a sample of the built-in exercises.
 The same seeds always generate the same attempts.`,
 		Example: `  quorumlab exercise probe kill-the-leader
   quorumlab exercise probe --damage --seeds 1 exercises/my-exercise
-  quorumlab exercise probe --attempts 5000 --seeds 20 --player 'node dist/player.js'`,
+  quorumlab exercise probe --attempts 5000 --seeds 20`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if err := CheckSeeds(p.first, p.seeds, with.Jobs); err != nil {
 				return err

@@ -18,8 +18,6 @@ func GradingFlags(o *grading.VerifierOptions, cmd *cobra.Command) {
 	cmd.Flags().IntVar(&o.Replays, "replays", runtime.NumCPU(), "number of recordings to grade in parallel")
 	cmd.Flags().IntVar(&o.MemoryMB, "memory", 0,
 		"total memory limit for grading, in `MB` (default: machine or container memory minus 512, and minus Node.js)")
-	cmd.Flags().StringVar(&o.Engine, "engine", "wazero",
-		"`NAME` of the grading engine: wazero is built in, and node is faster but needs Node.js 26 or later")
 	cmd.Flags().DurationVar(&o.Timeout, "grading-timeout", grading.DefaultGradingTimeout,
 		"time limit for one attempt to grade a submission; use the same `DURATION` on all servers and graders")
 	cmd.Flags().StringVar(&o.Checkpoints, "checkpoints", "",

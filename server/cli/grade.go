@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
+	"quorumlab/server/engine"
 	"quorumlab/server/site/course"
 	"quorumlab/server/verify"
 	"quorumlab/server/verify/verdict"
@@ -16,6 +17,7 @@ import (
 func GradeCommand(source *course.LabSource) *cobra.Command {
 	var asJSON, asCSV bool
 	var folders []string
+	var jobs int
 	cmd := &cobra.Command{
 		Use:   "grade RECORDING...",
 		Short: "Grade recordings and print the result of each step",
@@ -29,15 +31,20 @@ earlier release is graded with the lab and exercises of that release.`,
 			if asJSON && asCSV {
 				return errors.New("--json and --csv cannot be used together")
 			}
+			if err := checkJobs(jobs); err != nil {
+				return err
+			}
 			known, err := course.LoadKnown(folders)
 			if err != nil {
 				return err
 			}
-			labs, err := source.All()
+			labs, err := source.Labs(course.Use{})
 			if err != nil {
 				return err
 			}
-			g := verify.Printer{Out: cmd.OutOrStdout()}
+			status := console.NewStatus()
+			defer status.Erase()
+			g := verify.Printer{Out: status.Above(cmd.OutOrStdout())}
 			print := g.Print
 			switch {
 			case asJSON:
@@ -45,26 +52,31 @@ earlier release is graded with the lab and exercises of that release.`,
 			case asCSV:
 				print = g.PrintCSV
 			}
-			return gradeFiles(cmd.Context(), verify.New(labs, known.By(labs), verify.Limits{}), args, print)
+			replays := &replayProgress{Labs: labs, status: status, task: "Grading", recordings: len(args)}
+			return gradeFiles(cmd.Context(), verify.New(replays, known.By(labs), verify.Limits{}), args, jobs, print)
 		},
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print one JSON object per recording")
 	cmd.Flags().BoolVar(&asCSV, "csv", false, "print one CSV row per recording")
 	cmd.Flags().StringSliceVar(&folders, "exercises", nil,
 		"directories of exercises to load in addition to the built-in ones")
+	jobsFlag(cmd, &jobs)
 	return cmd
 }
 
-func gradeFiles(ctx context.Context, j *verify.Judge, files []string, print func(*verify.Graded) error) error {
+func gradeFiles(ctx context.Context, j *verify.Judge, files []string, jobs int, print func(*verify.Graded) error) error {
 	failed := 0
-	for _, file := range files {
-		result := gradeFile(ctx, j, file)
+	grade := func(ctx context.Context, file string) *verify.Graded { return gradeFile(ctx, j, file) }
+	for _, result := range inParallel(ctx, jobs, files, grade) {
 		if !result.Passed() {
 			failed++
 		}
 		if err := print(result); err != nil {
 			return err
 		}
+	}
+	if ctx.Err() != nil {
+		return errors.New("interrupted; only the recordings above were graded")
 	}
 	if failed > 0 {
 		return &console.Failure{Text: fmt.Sprintf("%d did not pass", failed)}
@@ -84,6 +96,8 @@ func gradeFile(ctx context.Context, j *verify.Judge, file string) *verify.Graded
 	var refused *verdict.Error
 	if errors.As(err, &refused) {
 		result.Code = refused.Code
+	} else if errors.Is(err, engine.ErrEngine) {
+		result.Code = verdict.CodeInternal
 	}
 	return result
 }

@@ -4,12 +4,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"runtime"
 	"slices"
 	"strings"
 
-	"github.com/mattn/go-isatty"
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
@@ -124,12 +122,10 @@ func (o layoutOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 	if o.jobs == 0 {
 		runner.Jobs = runtime.GOMAXPROCS(0)
 	}
-	erase := func() {}
-	if isatty.IsTerminal(os.Stderr.Fd()) {
-		runner.Progress, erase = showTrials(cmd.ErrOrStderr())
-	}
+	status := console.NewStatus()
+	runner.Progress = func(done, total int) { status.Show("Ran %d of %d trials. Press Ctrl+C to cancel.", done, total) }
 	report, err := runner.Test(ctx, l)
-	erase()
+	status.Erase()
 	if ctx.Err() != nil {
 		fmt.Fprintln(cmd.ErrOrStderr(), "quorumlab: the test was canceled")
 		return console.ExitStatus(130)
@@ -156,13 +152,4 @@ func (o layoutOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 		return fmt.Errorf("--record: %w", err)
 	}
 	return nil
-}
-
-// showTrials returns functions that update and erase a line of progress on a terminal.
-func showTrials(terminal io.Writer) (show func(done, total int), erase func()) {
-	const width = 60
-	show = func(done, total int) {
-		fmt.Fprintf(terminal, "\r%-*s", width, fmt.Sprintf("Ran %d of %d trials. Press Ctrl+C to cancel.", done, total))
-	}
-	return show, func() { fmt.Fprintf(terminal, "\r%*s\r", width+len("^C"), "") }
 }

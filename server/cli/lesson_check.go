@@ -7,7 +7,6 @@ import (
 	"io"
 	"runtime"
 	"slices"
-	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -95,6 +94,9 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 		form[problem.File] = append(form[problem.File], problem)
 	}
 	ran := c.runAll(ctx, lessons)
+	if ctx.Err() != nil {
+		return errors.New("the check was interrupted")
+	}
 	failed := 0
 	for i, l := range lessons {
 		problems, advice := append(form[l.File], ran[i]...), content.Advice(l)
@@ -140,31 +142,38 @@ func outcome(problems content.Problems) string {
 // runAll types every lesson with every seed, several worlds at a time, and
 // gives the problems of each lesson.
 func (c *lessonChecking) runAll(ctx context.Context, lessons []*content.Lesson) []content.Problems {
-	found := make([]content.Problems, len(lessons))
-	next := make(chan int)
-	var workers sync.WaitGroup
-	for range c.jobs {
-		workers.Go(func() {
-			for i := range next {
-				found[i] = c.runOne(ctx, lessons[i])
-			}
-		})
+	type trial struct {
+		lesson int
+		seed   uint64
 	}
+	type outcome struct {
+		problems content.Problems
+		err      error
+	}
+	var trials []trial
 	for i := range lessons {
-		next <- i
-	}
-	close(next)
-	workers.Wait()
-	return found
-}
-
-func (c *lessonChecking) runOne(ctx context.Context, l *content.Lesson) (all content.Problems) {
-	for seed := range uint64(c.seeds) {
-		problems, err := author.Lesson(ctx, c.module, l, seed+1)
-		all = append(all, problems...)
-		if err != nil {
-			return append(all, content.Problem{File: l.File, Line: 1, Text: fmt.Sprintf("seed %d: %v", seed+1, err)})
+		for seed := range uint64(c.seeds) {
+			trials = append(trials, trial{i, seed + 1})
 		}
 	}
-	return all
+	status := console.NewStatus()
+	defer status.Erase()
+	count := status.Count("Checked %d of %d runs", len(trials))
+	run := func(ctx context.Context, t trial) outcome {
+		defer count()
+		problems, err := author.Lesson(ctx, c.module, lessons[t.lesson], t.seed)
+		return outcome{problems, err}
+	}
+	found, stopped := make([]content.Problems, len(lessons)), make([]bool, len(lessons))
+	for t, got := range inParallel(ctx, c.jobs, trials, run) {
+		if stopped[t.lesson] { // later seeds would repeat the error
+			continue
+		}
+		found[t.lesson] = append(found[t.lesson], got.problems...)
+		if got.err != nil {
+			problem := content.Problem{File: lessons[t.lesson].File, Line: 1, Text: fmt.Sprintf("seed %d: %v", t.seed, got.err)}
+			found[t.lesson], stopped[t.lesson] = append(found[t.lesson], problem), true
+		}
+	}
+	return found
 }

@@ -23,14 +23,14 @@ import (
 
 // proving is one run of `quorumlab prove`.
 type proving struct {
-	module   *engine.Module
-	options  prove.Options
-	first    uint64
-	seeds    int
-	jobs     int
-	keep     string // folder for the recordings of failures; empty: not kept
-	out      io.Writer
-	progress io.Writer
+	module  *engine.Module
+	options prove.Options
+	first   uint64
+	seeds   int
+	jobs    int
+	keep    string // folder for the recordings of failures; empty: not kept
+	out     io.Writer
+	status  *console.Status
 
 	mu                          sync.Mutex
 	done, bad                   int
@@ -58,7 +58,9 @@ queries until it steps down. prove accepts those answers even if they are stale.
   quorumlab prove --first 17 --seeds 1 --keep failures`,
 		Args: NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			p.out, p.progress = cmd.OutOrStdout(), cmd.ErrOrStderr()
+			p.status = console.NewStatus()
+			defer p.status.Erase()
+			p.out = p.status.Above(cmd.OutOrStdout())
 			if err := CheckSeeds(p.first, p.seeds, p.jobs); err != nil {
 				return err
 			}
@@ -125,9 +127,7 @@ func (p *proving) tell(v *prove.Verdict, err error) {
 		p.operations, p.unknown, p.faults = p.operations+v.Operations, p.unknown+v.Unknown, p.faults+v.Faults
 		p.leases, p.changes = p.leases+v.Granted, p.changes+v.Changes
 	}
-	if p.done%50 == 0 {
-		fmt.Fprintf(p.progress, "%d of %d seeds\n", p.done, p.seeds)
-	}
+	p.status.Show("Tested %d of %d seeds", p.done, p.seeds)
 	why := ""
 	switch {
 	case err != nil:

@@ -2,8 +2,9 @@ package cli
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
-	"errors"
+	"io"
 
 	"github.com/spf13/cobra"
 
@@ -15,6 +16,7 @@ import (
 
 func ReplayCommand(source *course.LabSource) *cobra.Command {
 	var events bool
+	var jobs int
 	cmd := &cobra.Command{
 		Use:   "replay RECORDING...",
 		Short: "Replay a recording and print the hash of its events",
@@ -27,39 +29,70 @@ give one line each, and the first one that fails ends the command.`,
   quorumlab replay --events run.json | jq 'select(.type == "leader")'`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			var recordings []*recording.Recording
+			if err := checkJobs(jobs); err != nil {
+				return err
+			}
+			var recordings []recordingFile
 			for _, file := range args {
 				rec, err := console.ReadRecording(file)
 				if err != nil {
 					return err
 				}
-				recordings = append(recordings, rec)
+				recordings = append(recordings, recordingFile{file, rec})
 			}
-			labs, err := source.All()
+			labs, err := source.Labs(course.Use{})
 			if err != nil {
 				return err
 			}
-			out := bufio.NewWriter(cmd.OutOrStdout())
-			defer out.Flush()
-			options := engine.Options{}
 			if events {
-				options.OnEvent = func(line []byte) {
-					_, _ = out.Write(line)
-					_ = out.WriteByte('\n')
-				}
+				return printEvents(cmd.Context(), labs, recordings, cmd.OutOrStdout())
 			}
-			for i, rec := range recordings {
-				result, err := labs.Replay(cmd.Context(), rec, options)
-				if err == nil && !events {
-					err = errors.Join(json.NewEncoder(out).Encode(result), out.Flush())
-				}
-				if err != nil {
-					return engine.ExplainReplay(args[i], err)
-				}
-			}
-			return nil
+			return printHashes(cmd.Context(), labs, recordings, jobs, cmd.OutOrStdout())
 		},
 	}
 	cmd.Flags().BoolVar(&events, "events", false, "print the events instead, one JSON object per line")
+	jobsFlag(cmd, &jobs)
 	return cmd
+}
+
+type recordingFile struct {
+	name      string
+	recording *recording.Recording
+}
+
+func printEvents(ctx context.Context, labs *engine.Labs, files []recordingFile, to io.Writer) error {
+	out := bufio.NewWriter(to)
+	defer out.Flush()
+	options := engine.Options{OnEvent: func(line []byte) {
+		_, _ = out.Write(line)
+		_ = out.WriteByte('\n')
+	}}
+	for _, file := range files {
+		if _, err := labs.Replay(ctx, file.recording, options); err != nil {
+			return engine.ExplainReplay(file.name, err)
+		}
+	}
+	return out.Flush()
+}
+
+func printHashes(ctx context.Context, labs *engine.Labs, files []recordingFile, jobs int, out io.Writer) error {
+	replays := &replayProgress{Labs: labs, status: console.NewStatus(), task: "Replaying", recordings: len(files)}
+	defer replays.status.Erase()
+	type outcome struct {
+		result *engine.Result
+		err    error
+	}
+	replay := func(ctx context.Context, file recordingFile) outcome {
+		result, err := replays.Replay(ctx, file.recording, engine.Options{})
+		return outcome{result, err}
+	}
+	for file, got := range inParallel(ctx, jobs, files, replay) {
+		if got.err == nil {
+			got.err = json.NewEncoder(replays.status.Above(out)).Encode(got.result)
+		}
+		if got.err != nil {
+			return engine.ExplainReplay(file.name, got.err)
+		}
+	}
+	return ctx.Err()
 }

@@ -55,7 +55,9 @@ that reproduces the failure.`,
 				return err
 			}
 			begin := time.Now()
-			results := runbook.Seeds(cmd.Context(), module, exercise, script, first, seeds, jobs)
+			status := console.NewStatus()
+			results := runbook.Seeds(cmd.Context(), module, exercise, script, first, seeds, jobs, status.Count("Ran %d of %d seeds", seeds))
+			status.Erase()
 			if cmd.Context().Err() != nil {
 				return errors.New("interrupted; a lower --seeds makes the test shorter")
 			}

@@ -61,6 +61,7 @@ type ScriptSession struct {
 	undelivered error // why files of `lab download` were not saved
 	rejected    error // why the lab did not take a line
 	exitStatus  *int  // set once the script has left the outermost shell
+	status      *console.Status
 }
 
 // ChooseEtcd applies --etcd-version. Call it before [ScriptSession.ReadSnapshot].
@@ -144,9 +145,15 @@ func (p *ScriptSession) showCommand(text string) {
 }
 
 func (p *ScriptSession) Run(ctx context.Context, module *engine.Module, script io.Reader, membersAsked bool) error {
+	p.status = console.NewStatus()
+	defer p.status.Erase()
+	p.Out, p.Errs = p.status.Above(p.Out), p.status.Above(p.Errs)
 	options, err := p.options(membersAsked)
 	if err != nil {
 		return err
+	}
+	options.Host.OnTicks = func(ticks int) {
+		p.status.Show("Simulated time: %s", readable.Clock(int64(ticks)*recording.TickMicros))
 	}
 	if e := options.Exercise; e != nil && e.Spec.Incident == nil { // `lab resolve` reports its own reboots
 		options.OnReboot = func(machine string) { fmt.Fprintf(p.Errs, "The lab is rebooting %s to verify your work.\n", machine) }
@@ -198,6 +205,9 @@ func (p *ScriptSession) typeScript(player *engine.Player, script io.Reader) erro
 	p.prompt(player)
 	number := 1
 	for ; lines.Scan(); number++ {
+		if p.Typed {
+			p.status.Erase() // the user has ended the prompt's line
+		}
 		if err := cmp.Or(player.Line(p.fill(lines.Text())), p.rejected); err != nil {
 			return fmt.Errorf("%s: line %d: %w", p.ScriptName, number, err)
 		}

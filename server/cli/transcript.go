@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
-	"sync"
 
 	"github.com/spf13/cobra"
 
@@ -92,8 +91,8 @@ lab/testdata/kubernetes/README.md.`,
 }
 
 func (t *transcribing) check() error {
-	if t.jobs < 1 {
-		return fmt.Errorf("--jobs: expected 1 or more, not %d", t.jobs)
+	if err := checkJobs(t.jobs); err != nil {
+		return err
 	}
 	for _, class := range t.classes {
 		if class != scenario.ClassRun && class != scenario.ClassImpl {
@@ -151,13 +150,16 @@ type transcribed struct {
 }
 
 func (t *transcribing) run(ctx context.Context, scenarios []*scenario.Scenario) error {
-	results := t.replay(ctx, scenarios)
+	status := console.NewStatus()
+	defer status.Erase()
+	t.out, t.errs = status.Above(t.out), status.Above(t.errs)
+	count := status.Count("Replayed %d of %d scenarios", len(scenarios))
+	replay := func(ctx context.Context, s *scenario.Scenario) transcribed {
+		defer count()
+		return t.one(ctx, s)
+	}
 	matched, total, failed := 0, 0, false
-	for i, s := range scenarios {
-		one := <-results[i]
-		if err := ctx.Err(); err != nil {
-			return err
-		}
+	for s, one := range inParallel(ctx, t.jobs, scenarios, replay) {
 		if one.err != nil { // the others go on
 			fmt.Fprintln(t.errs, "quorumlab:", one.err)
 			failed = true
@@ -170,6 +172,9 @@ func (t *transcribing) run(ctx context.Context, scenarios []*scenario.Scenario) 
 			return err
 		}
 	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
 	if !t.asJSON && len(scenarios) > 1 {
 		fmt.Fprintf(t.out, "%d/%d commands match\n", matched, total)
 	}
@@ -177,30 +182,6 @@ func (t *transcribing) run(ctx context.Context, scenarios []*scenario.Scenario) 
 		return &console.Failure{Text: "some commands do not match"}
 	}
 	return nil
-}
-
-// replay replays all scenarios, several at a time; results come in order.
-func (t *transcribing) replay(ctx context.Context, scenarios []*scenario.Scenario) []chan transcribed {
-	results := make([]chan transcribed, len(scenarios))
-	next := make(chan int)
-	var workers sync.WaitGroup
-	for i := range results {
-		results[i] = make(chan transcribed, 1)
-	}
-	for range t.jobs {
-		workers.Go(func() {
-			for i := range next {
-				results[i] <- t.one(ctx, scenarios[i])
-			}
-		})
-	}
-	go func() {
-		for i := range scenarios {
-			next <- i
-		}
-		close(next)
-	}()
-	return results
 }
 
 func (t *transcribing) one(ctx context.Context, s *scenario.Scenario) (one transcribed) {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
@@ -26,6 +27,7 @@ import (
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server"
+	"quorumlab/server/engine"
 	"quorumlab/server/operate"
 	"quorumlab/server/operate/up"
 	"quorumlab/server/site"
@@ -45,7 +47,6 @@ type upOptions struct {
 	etcd    string
 	sites   sitespec.Flags
 	seed    uint64
-	engine  upEngine
 	port    int
 	tls     bool
 	script  string
@@ -108,7 +109,6 @@ is 0 only if every step passes.`,
 	flags.IntVar(&o.members, "members", 3, "number of etcd members, 1 to 9")
 	EtcdVersionFlag(&o.etcd, flags)
 	SiteFlags(&o.sites, flags)
-	o.engine.register(flags)
 	SnapshotFlags(&o.snapshot.file, &o.snapshot.BackupOptions, flags, "serve the data of the etcd snapshot in `FILE`")
 	flags.Uint64Var(&o.seed, "seed", 1, "random seed for the simulation")
 	flags.IntVar(&o.port, "port", 0, fmt.Sprintf(
@@ -159,7 +159,7 @@ func (o *upOptions) world() recording.World {
 }
 
 func (o *upOptions) run(cmd *cobra.Command, source *course.LabSource) error {
-	if err := cmp.Or(o.checkSnapshot(cmd.Flags()), o.checkExercise(cmd), o.checkAllowed(), o.engine.check(), o.check()); err != nil {
+	if err := cmp.Or(o.checkSnapshot(cmd.Flags()), o.checkExercise(cmd), o.checkAllowed(), o.check()); err != nil {
 		return err
 	}
 	if err := o.placed.SetEtcd(o.etcd); err != nil {
@@ -185,7 +185,11 @@ func (o *upOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 		return fmt.Errorf("--port: %w", err)
 	}
 	defer listener.Close()
-	lab, options, err := o.cluster(source)
+	labs, err := source.Labs(course.Use{Node: engine.NodeConfig{Live: true}})
+	if err != nil {
+		return err
+	}
+	lab, options, err := o.cluster(labs)
 	if err != nil {
 		return err
 	}
@@ -199,7 +203,11 @@ func (o *upOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 		r.test = operate.NewStrictTest(o.script)
 		options.OnShell = func(e *event.Event) { r.test.See(e); r.terminal.See(e) }
 	}
-	if r.session, err = r.start(o.engine.load(source, lab), options); err != nil {
+	module, err := labs.Module(context.WithoutCancel(cmd.Context()), lab.SHA256)
+	if err != nil {
+		return err
+	}
+	if r.session, err = r.start(module, options); err != nil {
 		return err
 	}
 	defer r.session.Close()

@@ -50,10 +50,10 @@ func (o *upOptions) checkExercise(cmd *cobra.Command) error {
 func (o *upOptions) isAssignment() bool { return strings.ContainsAny(o.exercise, `./\`) }
 
 // cluster returns the lab and the cluster that the flags select.
-func (o *upOptions) cluster(source *course.LabSource) (engine.Lab, up.Options, error) {
+func (o *upOptions) cluster(labs *engine.Labs) (engine.Lab, up.Options, error) {
 	options := up.Options{World: o.world(), Seed: o.seed}
 	if o.isAssignment() {
-		lab, err := readAssignment(source, o.exercise, &options)
+		lab, err := readAssignment(labs, o.exercise, &options)
 		if err != nil {
 			err = fmt.Errorf("--exercise: %w", err)
 		}
@@ -67,13 +67,13 @@ func (o *upOptions) cluster(source *course.LabSource) (engine.Lab, up.Options, e
 		judged := course.Judgeable(e)
 		options.World, options.Exercise = e.World, &judged
 	}
-	lab, err := source.Current()
+	lab, err := labs.Find(labs.Today())
 	return lab, options, err
 }
 
 // readAssignment takes the lab, the cluster, the seed and the exercise from a recording. A workshop gives each learner
 // one that has not started yet.
-func readAssignment(source *course.LabSource, file string, options *up.Options) (engine.Lab, error) {
+func readAssignment(labs *engine.Labs, file string, options *up.Options) (engine.Lab, error) {
 	rec, err := console.ReadRecording(file)
 	if err != nil {
 		return engine.Lab{}, err
@@ -82,11 +82,7 @@ func readAssignment(source *course.LabSource, file string, options *up.Options) 
 	if rec.Exercise == nil || len(rec.Inputs) == 0 || json.Unmarshal(rec.Inputs[0].Data, &first) != nil {
 		return engine.Lab{}, fmt.Errorf("%s: this recording has no exercise", file)
 	}
-	all, err := source.All()
-	if err != nil {
-		return engine.Lab{}, err
-	}
-	lab, err := all.Find(rec.Lab)
+	lab, err := labs.Find(rec.Lab)
 	if err != nil {
 		return engine.Lab{}, fmt.Errorf("%s needs lab %.12s…, which this release does not have; "+
 			"use the same release of quorumlab as the workshop's server", file, rec.Lab)

@@ -17,6 +17,7 @@ import (
 	"quorumlab/internal/console"
 	"quorumlab/internal/readable"
 	"quorumlab/lab/event"
+	"quorumlab/server/engine"
 	"quorumlab/server/operate"
 	"quorumlab/server/operate/up"
 )
@@ -51,7 +52,7 @@ func (o *upOptions) savesAfter(err error) bool {
 
 // start starts the session. Only a restore can be interrupted, because it is the only start that takes long. A signal
 // after it belongs to the command, which may still need the cluster.
-func (r *upRun) start(lab up.Lab, options up.Options) (*up.Session, error) {
+func (r *upRun) start(lab *engine.Module, options up.Options) (*up.Session, error) {
 	ctx := context.WithoutCancel(r.cmd.Context())
 	if r.snapshot.file == "" {
 		return up.Start(ctx, lab, options)
@@ -65,7 +66,7 @@ func (r *upRun) start(lab up.Lab, options up.Options) (*up.Session, error) {
 	return session, err
 }
 
-func (r *upRun) startRestored(ctx context.Context, lab up.Lab, options up.Options) (*up.Session, error) {
+func (r *upRun) startRestored(ctx context.Context, lab *engine.Module, options up.Options) (*up.Session, error) {
 	name := r.snapshot.file
 	file, report, err := r.snapshot.Load(ctx, name)
 	if err != nil {

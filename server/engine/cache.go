@@ -32,7 +32,7 @@ func (e *CacheError) Unwrap() error { return e.Err }
 // kept compiles by a folder of machine code, one for each lab, so that one that
 // cannot be read goes without the others. It says by a *CacheError that the
 // folder is of no use; what cannot be read there is removed.
-func (m *Module) kept(ctx context.Context, wasm []byte, dir string) error {
+func (m *wazeroLab) kept(ctx context.Context, wasm []byte, dir string) error {
 	cache, err := wazero.NewCompilationCacheWithDir(dir)
 	if err != nil {
 		return &CacheError{dir, err}
@@ -59,8 +59,8 @@ func awaitTurn(ctx context.Context, dir string) (release func()) {
 	return func() { _ = lock.Close() }
 }
 
-// sweep removes the machine code that nobody has used for long.
-func sweep(cacheDir string) {
+// SweepCache removes the directories of labs that nobody has used for long.
+func SweepCache(cacheDir string) {
 	entries, err := os.ReadDir(cacheDir)
 	if err != nil {
 		return

@@ -2,22 +2,21 @@ package engine
 
 import (
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"path/filepath"
-	"runtime"
+	"io"
 	"time"
 
-	"github.com/tetratelabs/wazero"
-	"github.com/tetratelabs/wazero/api"
-	"github.com/tetratelabs/wazero/experimental"
-
+	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
 	"quorumlab/server/engine/checkpoint"
 	"quorumlab/server/released"
+)
+
+// The names of the engines, as --engine takes them.
+const (
+	WazeroName = "wazero"
+	NodeName   = "node"
 )
 
 // MaxInputBytes is the size of the largest input, as JSON in canonical form.
@@ -26,101 +25,50 @@ const MaxInputBytes = 1 << 20
 // DefaultMemoryLimitBytes bounds a world's linear memory if Options do not.
 const DefaultMemoryLimitBytes = 1 << 30
 
-// A Module is a compiled lab.wasm. It is safe for concurrent use; its runs
-// share the machine code and nothing else.
+// A Module is a lab.wasm that is ready to run in one engine. [Compile] and [Node.Load] make one. It is safe for
+// concurrent use, and its runs have the same events in either engine.
 type Module struct {
 	sha256   string
 	host     released.Host // how its worlds are run
-	runtime  wazero.Runtime
-	compiled wazero.CompiledModule
-	cache    wazero.CompilationCache
+	engine   string
+	backend  backend
 	cacheErr error
-
-	initial *initialMemory
 }
 
-// Compile turns the bytes of lab.wasm into machine code, which takes seconds,
-// and keeps it in cacheDir for the next process; with no cacheDir it is kept
-// in memory only, as it is where [Module.CacheError] says so. Close the module
-// when all its runs are closed.
-func Compile(ctx context.Context, wasm []byte, cacheDir string) (*Module, error) {
-	return compile(ctx, hashOf(wasm), exportGlobals(wasm), cacheDir, "")
+// backend is the part of a Module that differs between the engines.
+type backend interface {
+	// start boots the simulation of a run, or restores it if there is a state. It takes over old, which may be nil.
+	start(r *Run, state io.Reader, old instance) (instance, error)
+	close(ctx context.Context) error
 }
 
-// CompileInterruptible is Compile for runs of strangers: a deadline, or the end
-// of the context, then stops even a loop that never calls the host. Runs take a
-// tenth longer for it.
-func CompileInterruptible(ctx context.Context, wasm []byte, cacheDir string) (*Module, error) {
-	counting, err := countRounds(exportGlobals(wasm))
-	if err != nil {
-		return nil, fmt.Errorf("host: lab.wasm: %w", err)
-	}
-	return compile(ctx, hashOf(wasm), counting, cacheDir, "-counting")
+// instance is one simulation in one engine. It passes its events to its run, and keeps the run's position current.
+type instance interface {
+	// step gives some canonical inputs, and then runs ticks as [Run.Advance] does, unless ticks is 0.
+	step(inputs [][]byte, ticks int) (rejected bool, err error)
+	writeState(w io.Writer) error
+	close()
 }
 
-func hashOf(wasm []byte) string {
-	sum := sha256.Sum256(wasm)
-	return hex.EncodeToString(sum[:])
-}
-
-// compile makes the module of a lab; kind tells apart the machine code that may be
-// made of one.
-func compile(ctx context.Context, lab string, wasm []byte, cacheDir, kind string) (*Module, error) {
-	m := &Module{sha256: lab, host: released.HostOf(lab), initial: new(initialMemory)}
-	if cacheDir != "" {
-		m.cacheErr = m.kept(ctx, wasm, filepath.Join(cacheDir, lab+kind))
-		if m.cacheErr == nil {
-			sweep(cacheDir)
-			return m, nil
-		}
-	}
-	if err := m.compile(ctx, wasm, wazero.NewCompilationCache()); err != nil {
-		return nil, fmt.Errorf("host: lab.wasm: %w", err)
-	}
-	return m, nil
-}
-
-// CacheError says, by a *CacheError, why the machine code is not on disk; nil
-// if it is, or should not be.
-func (m *Module) CacheError() error { return m.cacheErr }
-
-func (m *Module) compile(ctx context.Context, wasm []byte, cache wazero.CompilationCache) error {
-	config := wazero.NewRuntimeConfig().WithCompilationCache(cache).WithDebugInfoEnabled(false)
-	m.cache, m.runtime = cache, wazero.NewRuntimeWithConfig(ctx, config)
-	if err := m.build(ctx, wasm); err != nil {
-		return errors.Join(err, m.Close(ctx))
-	}
-	return nil
-}
-
-// compileWorkers is limited because each worker needs its own memory.
-func compileWorkers() int { return min(runtime.NumCPU(), runtime.GOMAXPROCS(0), 4) }
-
-func (m *Module) build(ctx context.Context, wasm []byte) error {
-	compiled, err := m.runtime.CompileModule(experimental.WithCompilationWorkers(ctx, compileWorkers()), wasm)
-	if err != nil {
-		return err
-	}
-	m.compiled = compiled
-	if err := instantiateWasi(ctx, m.runtime, compiled.ImportedFunctions()); err != nil {
-		return err
-	}
-	_, err = m.runtime.NewHostModuleBuilder("lab").NewFunctionBuilder().
-		WithGoModuleFunction(api.GoModuleFunc(emit), []api.ValueType{api.ValueTypeI32, api.ValueTypeI32}, nil).
-		Export("emit").Instantiate(ctx)
-	return err
+func newModule(lab, engine string, b backend) *Module {
+	return &Module{sha256: lab, host: released.HostOf(lab), engine: engine, backend: b}
 }
 
 // SHA256 names the lab version: the hex SHA-256 of lab.wasm.
 func (m *Module) SHA256() string { return m.sha256 }
 
-// Ready returns nil, because a module is already compiled. It lets a Module serve as a verify.Engine.
+// Engine returns [WazeroName] or [NodeName].
+func (m *Module) Engine() string { return m.engine }
+
+// CacheError says, by a *CacheError, why the machine code is not on disk; nil
+// if it is, or should not be.
+func (m *Module) CacheError() error { return m.cacheErr }
+
+// Ready returns nil, because a module is already loaded. It lets a Module serve as a verify.Engine.
 func (m *Module) Ready(context.Context, string) error { return nil }
 
-// Close frees the machine code. No run may be in use.
-func (m *Module) Close(ctx context.Context) error {
-	return errors.Join(m.runtime.Close(ctx), m.cache.Close(ctx))
-}
+// Close frees the machine code, or stops the idle processes. No run may be in use.
+func (m *Module) Close(ctx context.Context) error { return m.backend.close(ctx) }
 
 // Options bound and watch a run.
 type Options struct {
@@ -128,21 +76,24 @@ type Options struct {
 	// after the other, on the goroutine that calls the run. The bytes are
 	// valid until it returns. The last one may be the host's own crash event.
 	OnEvent func(line []byte)
-	// MemoryLimitBytes bounds the linear memory; zero is
-	// DefaultMemoryLimitBytes. A world that wants more dies of it.
+	// OnTicks, if set, is told from time to time how many ticks the run has completed.
+	OnTicks func(ticks int)
+	// Wake lists further events after which [Run.Advance] returns, for a caller that reacts to them.
+	Wake []event.Type
+	// MemoryLimitBytes bounds the linear memory; zero is DefaultMemoryLimitBytes. A world that wants more dies of it.
+	// In Node.js, NodeConfig.MemoryBytes replaces it.
 	MemoryLimitBytes uint64
 	// Memory is a budget that this run shares with others; nil is none. A world
 	// that finds it empty ends with ErrMemory.
 	Memory *Budget
-	// Deadline ends the run in real time with ErrDeadline; zero is none. It is
-	// seen whenever the module calls the host, which it does many times in
-	// each tick; anywhere, if the module is interruptible.
+	// Deadline ends the run in real time with ErrDeadline; zero is none. wazero sees it whenever the module calls the
+	// host, which it does many times in each tick; anywhere, if the module is interruptible.
 	Deadline time.Time
 	// Turns, if there are any, lets other runs go on between two ticks. The
 	// deadline moves by the time that this takes.
 	Turns Turns
 	// Enough, if there is one, ends a replay after the tick in which it becomes
-	// true.
+	// true. It may depend only on the events that end [Run.Advance].
 	Enough func() bool
 	// Checkpoints, if there are any, lets a replay skip the ticks that an earlier one has run. Runs that share them
 	// must agree on Enough.
@@ -208,21 +159,8 @@ func (m *Module) Replay(ctx context.Context, rec *recording.Recording, opts Opti
 		return nil, err
 	}
 	defer run.Close()
-	if err := feedRecording(replayed{run}, rec, inputs, opts.Enough); err != nil {
+	if err := feedRecording(run, rec, inputs, opts.Enough); err != nil {
 		return nil, err
 	}
 	return &Result{Lab: m.sha256, Ticks: run.Ticks(), Events: run.Events(), Hash: run.Hash()}, nil
-}
-
-// replayed makes a run a replaySimulation.
-type replayed struct{ *Run }
-
-func (r replayed) Advance(int) error { return r.Tick() }
-
-func (r replayed) Input(data json.RawMessage) error {
-	err := r.Run.Input(data)
-	if refused := new(Refused); errors.As(err, &refused) {
-		return nil
-	}
-	return err
 }

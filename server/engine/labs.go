@@ -11,7 +11,7 @@ import (
 )
 
 // This file finds the lab that made a recording: today's, or that of an
-// earlier release. A lab is compiled when a recording first asks for it.
+// earlier release. A lab is loaded when a recording first asks for it.
 
 // Lab is a lab that is not compiled yet.
 type Lab struct {
@@ -23,14 +23,27 @@ type Lab struct {
 // [CompileInterruptible].
 type Compiler func(ctx context.Context, wasm []byte, cacheDir string) (*Module, error)
 
+// Loader makes a lab ready to run: [Node.Load], or [InWazero].
+type Loader func(ctx context.Context, lab Lab) (*Module, error)
+
+// InWazero returns a Loader that compiles labs, and keeps their machine code in cacheDir.
+func InWazero(compile Compiler, cacheDir string) Loader {
+	return func(ctx context.Context, lab Lab) (*Module, error) {
+		wasm, err := lab.Wasm()
+		if err != nil {
+			return nil, err
+		}
+		return compile(ctx, wasm, cacheDir)
+	}
+}
+
 // LabSource looks up a lab that is not built into this program. It must be safe for concurrent use.
 type LabSource func(sha256 string) (lab Lab, found bool)
 
 // Labs are today's lab and all released ones. Safe for concurrent use.
 type Labs struct {
 	today    Lab
-	compile  Compiler
-	cacheDir string
+	load     Loader
 	fallback LabSource
 
 	mu       sync.Mutex
@@ -44,10 +57,9 @@ type compiled struct {
 	err    error
 }
 
-// NewLabs gives a today's lab its place beside those of earlier releases. Machine
-// code is kept in cacheDir.
-func NewLabs(today Lab, compile Compiler, cacheDir string) *Labs {
-	return &Labs{today: today, compile: compile, cacheDir: cacheDir, compiled: map[string]*compiled{}}
+// NewLabs gives a today's lab its place beside those of earlier releases.
+func NewLabs(today Lab, load Loader) *Labs {
+	return &Labs{today: today, load: load, compiled: map[string]*compiled{}}
 }
 
 // SetFallback adds a source of further labs. Call it before any other method.
@@ -116,14 +128,13 @@ func (l *Labs) Module(ctx context.Context, sha256 string) (*Module, error) {
 }
 
 func (l *Labs) make(ctx context.Context, lab Lab) (*Module, error) {
-	wasm, err := lab.Wasm()
+	module, err := l.load(ctx, lab)
 	if err != nil {
 		l.mu.Lock()
 		defer l.mu.Unlock()
-		delete(l.compiled, lab.SHA256) // a stored lab may be readable next time
-		return nil, err
+		delete(l.compiled, lab.SHA256) // a stored lab may be readable next time, or a process may start
 	}
-	return l.compile(ctx, wasm, l.cacheDir)
+	return module, err
 }
 
 // Ready waits until a lab is compiled; its errors are those of Module.
@@ -140,4 +151,10 @@ func (l *Labs) Replay(ctx context.Context, rec *recording.Recording, opts Option
 		return nil, err
 	}
 	return module.Replay(ctx, rec, opts)
+}
+
+// Begin lets a [Player] use a lab. Its errors are those of Module.
+func (l *Labs) Begin(ctx context.Context, sha256 string) (Begin, error) {
+	module, err := l.Module(ctx, sha256)
+	return PlayWithin(ctx, module), err
 }

@@ -32,7 +32,7 @@ func TestGoldenRunsOfEveryRelease_slow(t *testing.T) {
 // If only is not empty, it replays just the run with that name.
 func replayGoldenRuns(t *testing.T, compile Compiler, only string) {
 	t.Helper()
-	all := NewLabs(Lab{SHA256: strings.Repeat("0", 64)}, compile, built.CacheDir())
+	all := NewLabs(Lab{SHA256: strings.Repeat("0", 64)}, InWazero(compile, built.CacheDir()))
 	files, err := filepath.Glob("../released/*/" + released.RunsFile)
 	if err != nil || len(files) != len(released.All()) {
 		t.Fatalf("%d files of golden runs for %d releases: %v", len(files), len(released.All()), err)
@@ -84,7 +84,7 @@ func readRuns(t *testing.T, file string) []released.Run {
 }
 
 func TestUnknownLabIsOneSentence(t *testing.T) {
-	all := NewLabs(Lab{SHA256: strings.Repeat("a", 64)}, Compile, "")
+	all := NewLabs(Lab{SHA256: strings.Repeat("a", 64)}, nil)
 	rec := &recording.Recording{Format: 1, Lab: strings.Repeat("b", 64)}
 	_, err := all.Replay(t.Context(), rec, Options{})
 	var unknown *UnknownLab

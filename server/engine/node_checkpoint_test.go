@@ -2,7 +2,6 @@ package engine
 
 import (
 	"bytes"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -17,7 +16,6 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/engine/checkpoint"
 	"quorumlab/server/released"
-	"quorumlab/static/bundle"
 )
 
 // leg is the part of a run that one process simulates.
@@ -29,11 +27,6 @@ type leg struct {
 
 const legVariable = "CHECKPOINT_TEST_LEG"
 
-func currentLab(t *testing.T) Lab {
-	wasm := built.Read(t, "lab.wasm")
-	return Lab{SHA256: fmt.Sprintf("%x", sha256.Sum256(wasm)), Wasm: func() ([]byte, error) { return wasm, nil }}
-}
-
 // TestLeg runs in a child process. It restores a checkpoint, continues the run, saves it, and prints the event hash.
 func TestLeg(t *testing.T) {
 	if os.Getenv(legVariable) == "" {
@@ -42,23 +35,12 @@ func TestLeg(t *testing.T) {
 	var l leg
 	must(0, json.NewDecoder(os.Stdin).Decode(&l))
 	dir := &checkpoint.Dir{Path: l.Dir, MaxBytes: 1 << 30, Warn: func(err error) { t.Error(err) }}
-	all, opts := NewLabs(currentLab(t), Compile, built.CacheDir()), Options{Checkpoints: dir.For("test")}
-	var sim interface {
-		Ticks() int
-		Tick() error
-		Input(json.RawMessage) error
-		Hash() string
-		SaveCheckpoint()
-	}
-	var inputs []recording.Input
-	var err error
+	load := InWazero(Compile, built.CacheDir())
 	if l.Engine == "node" {
-		script := must(bundle.NodeScript("../../static/src/node/engine.ts"))
-		node := must(NewNode(NodeConfig{Script: script, Find: all.Find, MemoryBytes: memoryLimit, Processes: 1}))
-		sim, inputs, err = node.resume(t.Context(), l.Recording, opts)
-	} else {
-		sim, inputs, err = must(all.Module(t.Context(), l.Recording.Lab)).Resume(t.Context(), l.Recording, opts)
+		load = newNode(t).Load
 	}
+	module := must(NewLabs(builtLab(t, "lab.wasm"), load).Module(t.Context(), l.Recording.Lab))
+	sim, inputs, err := module.Resume(t.Context(), l.Recording, Options{Checkpoints: dir.For("test")})
 	if err != nil || sim.Ticks() != l.From {
 		t.Fatalf("no checkpoint at tick %d was restored: %v", l.From, err)
 	}
@@ -135,7 +117,7 @@ func TestReplaysDoNotDependOnCheckpoints_slow(t *testing.T) {
 	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: world, Ticks: 2500}
 	rec.Inputs = []recording.Input{{Tick: 1200, Data: []byte(`{"type":"line","text":"grow 40"}`)}}
 	want := must(module.Replay(t.Context(), rec, Options{}))
-	for name, engine := range map[string]replayer{"wazero": module, "node": node} {
+	for name, engine := range map[string]*Module{"wazero": module, "node": node} {
 		dir := &checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
 		budget := NewBudget(memoryLimit)
 		check := func(situation string) {

@@ -1,36 +1,38 @@
 package engine
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"runtime"
 	"slices"
 	"sync"
-
-	"quorumlab/lab/recording"
+	"time"
 )
 
 // The code in node*.go runs labs in Node.js, whose WebAssembly compiler produces faster code than wazero.
 // The child processes run static/src/node/engine.ts, which uses the same host as the browser.
 
-// NodeConfig describes an [Node].
+// NodeConfig describes a [Node].
 type NodeConfig struct {
 	Script      string // engine.ts, bundled
-	Find        func(sha256 string) (Lab, error)
-	MemoryBytes uint64 // the limit for each run; it replaces Options.MemoryLimitBytes
-	Processes   int    // idle processes are stopped to stay within this number
+	MemoryBytes uint64 // the limit for each run; 0 is DefaultMemoryLimitBytes
+	Processes   int    // idle processes are stopped to stay within this number; 0 is one more than there are CPUs
+	// Live is for runs that serve real clients. V8 optimizes them sooner. They end if their process does, because
+	// their inputs have no limit, and repeating them would take longer than a client waits.
+	Live bool
 }
 
-// Node is a verify.Engine. Each run has a process to itself, so that it can be killed at its deadline.
+// Node is a pool of child processes. Each run has one to itself, so that it can be killed at its deadline.
 // Processes are reused, because V8 takes seconds to optimize a lab. It is safe for concurrent use.
 type Node struct {
-	config  NodeConfig
-	node    string
-	tiering string // a flag of V8
+	config   NodeConfig
+	node     string
+	patience []time.Duration // for a reply from a run's first process, and from each replacement; 0 has no limit
 
-	mu     sync.Mutex
-	idle   []*process // the most recently used is last
-	busy   int
-	closed bool
+	mu   sync.Mutex
+	idle []*process // the most recently used is last
+	busy int
 }
 
 // NewNode finds node on PATH and checks its version. It leaves no process running.
@@ -39,47 +41,51 @@ func NewNode(config NodeConfig) (*Node, error) {
 	if err != nil {
 		return nil, fmt.Errorf("install Node.js %d or later: %w", MinNodeVersion, err)
 	}
-	return &Node{config: config, node: node, tiering: optimizeHotCodeOnly}, nil
+	config.MemoryBytes = cmp.Or(config.MemoryBytes, DefaultMemoryLimitBytes)
+	config.Processes = cmp.Or(config.Processes, runtime.NumCPU()+1)
+	// A process that hangs looks like one in a long tick, such as the restore of a large snapshot. Replacing it by
+	// mistake only costs time, and the next one gets longer.
+	patience := []time.Duration{30 * time.Second, 5 * time.Minute, 0}
+	if config.Live {
+		patience = []time.Duration{0}
+	}
+	return &Node{config: config, node: node, patience: patience}, nil
 }
 
-// Ready checks that Node.js can load a lab.
-func (e *Node) Ready(ctx context.Context, lab string) error {
+// nodeLab is a lab that runs in the processes of a Node.
+type nodeLab struct {
+	*Node
+	Lab
+}
+
+// Load returns a module, once a process has shown that it can load the lab. That process serves the first run.
+func (e *Node) Load(ctx context.Context, lab Lab) (*Module, error) {
 	p, err := e.acquire(ctx, lab)
-	if err == nil {
-		e.release(p)
-	}
-	return err
-}
-
-// Replay is like Module.Replay.
-func (e *Node) Replay(ctx context.Context, rec *recording.Recording, opts Options) (*Result, error) {
-	if err := rec.Check(); err != nil {
-		return nil, err
-	}
-	r, inputs, err := e.resume(ctx, rec, opts)
 	if err != nil {
 		return nil, err
 	}
-	defer r.Close()
-	if err := feedRecording(r, rec, inputs, opts.Enough); err != nil {
-		return nil, err
-	}
-	return &Result{Lab: rec.Lab, Ticks: r.Ticks(), Events: r.Events(), Hash: r.Hash()}, nil
+	e.release(p)
+	return newModule(lab.SHA256, NodeName, nodeLab{e, lab}), nil
 }
 
-// Close stops the idle processes. The others stop when their runs end.
-func (e *Node) Close() {
+func (e nodeLab) close(context.Context) error {
+	e.StopIdle()
+	return nil
+}
+
+// StopIdle stops the processes that have no run, and waits for them. The others stop when their runs' contexts end.
+func (e *Node) StopIdle() {
 	e.mu.Lock()
 	defer e.mu.Unlock()
 	for _, p := range e.idle {
 		p.stop()
 	}
-	e.idle, e.closed = nil, true
+	e.idle = nil
 }
 
 // acquire returns a process that has loaded a lab. Release it after use.
-func (e *Node) acquire(ctx context.Context, lab string) (*process, error) {
-	if p := e.reserve(lab); p != nil {
+func (e *Node) acquire(ctx context.Context, lab Lab) (*process, error) {
+	if p := e.reserve(lab.SHA256); p != nil {
 		return p, nil
 	}
 	p, err := e.spawn(ctx, lab)
@@ -111,12 +117,7 @@ func (e *Node) reserve(lab string) *process {
 func (e *Node) release(p *process) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	e.busy--
-	switch {
-	case p == nil || p.stopped:
-	case e.closed:
-		p.stop()
-	default:
+	if e.busy--; p != nil && !p.stopped {
 		e.idle = append(e.idle, p)
 	}
 }

@@ -5,9 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
+	"net"
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -15,7 +19,6 @@ import (
 	"quorumlab/internal/test/simtest"
 	"quorumlab/lab/recording"
 	"quorumlab/server/released"
-	"quorumlab/static/bundle"
 )
 
 const memoryLimit = 256 << 20
@@ -27,25 +30,29 @@ func must[T any](value T, err error) T {
 	return value
 }
 
-// engines returns both engines for a file in dist/. Node finds it the way it finds a lab in a database.
-func engines(t *testing.T, file string) (*Node, *Module) {
+func newNode(t *testing.T) *Node {
+	node := must(NewNode(NodeConfig{Script: string(built.Read(t, "engine.js")), MemoryBytes: memoryLimit, Processes: 1}))
+	t.Cleanup(node.StopIdle)
+	return node
+}
+
+func builtLab(t *testing.T, file string) Lab {
 	wasm := built.Read(t, file)
-	module := must(CompileInterruptible(t.Context(), wasm, built.CacheDir()))
-	all := NewLabs(Lab{}, nil, "")
-	all.SetFallback(func(sum string) (Lab, bool) {
-		return Lab{SHA256: sum, Wasm: func() ([]byte, error) { return wasm, nil }}, sum == module.SHA256()
-	})
-	script := must(bundle.NodeScript("../../static/src/node/engine.ts"))
-	node := must(NewNode(NodeConfig{Script: script, Find: all.Find, MemoryBytes: memoryLimit, Processes: 1}))
-	t.Cleanup(node.Close)
-	return node, module
+	return Lab{SHA256: hashOf(wasm), Wasm: func() ([]byte, error) { return wasm, nil }}
+}
+
+// engines returns a file of dist/ in both engines.
+func engines(t *testing.T, file string) (node, wazero *Module) {
+	lab := builtLab(t, file)
+	return must(newNode(t).Load(t.Context(), lab)), must(InWazero(CompileInterruptible, built.CacheDir())(t.Context(), lab))
 }
 
 // everyRelease reports whether to repeat a test with every released lab: in `make prove`, or after a change to a host.
 func everyRelease() bool { return simtest.Round() > 0 || os.Getenv("HOST_CHANGED") != "" }
 
 func TestReleasedLabs_slow(t *testing.T) {
-	node, _ := engines(t, "probe.wasm")
+	node := newNode(t)
+	all := NewLabs(Lab{}, node.Load)
 	files := []string{"../released/9c589c7/" + released.RunsFile, "../released/c7c4cfd/" + released.RunsFile}
 	if everyRelease() {
 		files = must(filepath.Glob("../released/*/" + released.RunsFile))
@@ -53,7 +60,7 @@ func TestReleasedLabs_slow(t *testing.T) {
 	for _, file := range files {
 		var golden released.Run
 		must(0, json.NewDecoder(bytes.NewReader(must(os.ReadFile(file)))).Decode(&golden))
-		got := must(node.Replay(t.Context(), must(recording.Parse(golden.Recording)), Options{}))
+		got := must(all.Replay(t.Context(), must(recording.Parse(golden.Recording)), Options{}))
 		if got.Hash != golden.SHA256 {
 			t.Errorf("%s: %s has hash %s, want %s", file, golden.Name, got.Hash, golden.SHA256)
 		}
@@ -69,13 +76,9 @@ type noTurn struct{ error }
 func (noTurn) Over() bool                   { return true }
 func (n noTurn) Wait(context.Context) error { return n }
 
-type replayer interface {
-	Replay(context.Context, *recording.Recording, Options) (*Result, error)
-}
-
 func TestLimitsEqualWazeros_slow(t *testing.T) {
 	node, module := engines(t, "probe.wasm")
-	replay := func(engine replayer, opts Options, lines ...string) error {
+	replay := func(engine *Module, opts Options, lines ...string) error {
 		rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), Ticks: 5}
 		rec.World.Members, opts.MemoryLimitBytes = 3, memoryLimit
 		for _, line := range lines {
@@ -96,7 +99,7 @@ func TestLimitsEqualWazeros_slow(t *testing.T) {
 			t.Errorf("%s: node gives %v, and wazero %v", line, got, want)
 		}
 	}
-	for _, engine := range []replayer{module, node} {
+	for _, engine := range []*Module{module, node} {
 		soon := Options{Deadline: time.Now().Add(300 * time.Millisecond)}
 		expect(replay(engine, soon, "grow 1", "spin"), ErrDeadline)
 		shared := Options{Memory: NewBudget(64 << 20)}
@@ -105,7 +108,80 @@ func TestLimitsEqualWazeros_slow(t *testing.T) {
 		withdrawn := noTurn{errors.New("withdrawn")}
 		expect(replay(engine, Options{Turns: withdrawn}), withdrawn)
 	}
-	must(0, node.idle[0].cmd.Process.Kill())
-	expect(replay(node, Options{}), ErrEngine)
-	expect(replay(node, Options{}), nil)
+}
+
+func TestStepsEqualWazeros(t *testing.T) {
+	node, module := engines(t, "probe.wasm")
+	large := line(strings.Repeat("x", maxBatchBytes/3))
+	steps := [][]json.RawMessage{
+		nil,
+		{line("é\n\u2028😀"), []byte(`{"type":"rejected"}`), line("after it")},
+		slices.Repeat([]json.RawMessage{large}, 7),
+		{line("before the crash"), line("panic")},
+	}
+	var got, want []string
+	start := func(m *Module, events *[]string) *Run {
+		see := func(line []byte) { *events = append(*events, string(line)) }
+		run := must(m.Start(t.Context(), recording.World{Members: 3}, 7, Options{OnEvent: see}))
+		t.Cleanup(func() { run.Close() })
+		return run
+	}
+	run, reference := start(node, &got), start(module, &want)
+	if got, want := run.Input([]byte(`{"type":"x"}`)), reference.Input([]byte(`{"type":"x"}`)); want == nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("a rejected input gives %v in node, and %v in wazero", got, want)
+	}
+	for i, inputs := range steps {
+		err, wantErr := run.Step(inputs), reference.Step(inputs)
+		if crashed := errors.As(err, new(*Crash)); crashed != (i == len(steps)-1) || crashed != (wantErr != nil) {
+			t.Fatalf("step %d: node gives %v, and wazero %v", i, err, wantErr)
+		}
+		if !slices.Equal(got, want) || run.Hash() != reference.Hash() || run.Events() != reference.Events() || run.at != reference.at {
+			t.Fatalf("step %d:\nnode:   %v %.200q\nwazero: %v %.200q", i, run.at, got, reference.at, want)
+		}
+	}
+}
+
+func TestIdleTicksShareARoundTrip(t *testing.T) {
+	module := must(newNode(t).Load(t.Context(), builtLab(t, "probe.wasm")))
+	trips := 0
+	rec := &recording.Recording{Format: recording.Format, Lab: module.SHA256(), World: recording.World{Members: 1, Token: "idle"}, Ticks: 20_000}
+	must(module.Replay(t.Context(), rec, Options{OnTicks: func(int) { trips++ }}))
+	if trips == 0 || trips > rec.Ticks/10 {
+		t.Errorf("%d ticks took %d round trips", rec.Ticks, trips)
+	}
+}
+
+func TestAChildHasNoSecretsFilesOrNetwork(t *testing.T) {
+	t.Setenv("QUORUMLAB_DATABASE", "secret")
+	file, listener := filepath.Join(t.TempDir(), "file"), must(net.Listen("tcp", "127.0.0.1:0"))
+	defer listener.Close()
+	must(0, os.WriteFile(file, nil, 0o600))
+	script := fmt.Sprintf(`const found = [process.env.QUORUMLAB_DATABASE ?? "unset"];
+		const attempt = (f) => { try { f(); found.push("allowed"); } catch (e) { found.push(e.code); } };
+		attempt(() => require("fs").readFileSync(%[1]q));
+		attempt(() => require("fs").writeFileSync(%[1]q, ""));
+		attempt(() => require("child_process").execFileSync(process.execPath, ["--version"]));
+		const end = (result) => { console.error(...found, result); process.exit(1); };
+		require("net").connect(%d, "127.0.0.1", () => end("allowed")).on("error", (e) => end(e.code));`,
+		file, listener.Addr().(*net.TCPAddr).Port)
+	_, err := must(NewNode(NodeConfig{Script: script})).Load(t.Context(), Lab{Wasm: func() ([]byte, error) { return nil, nil }})
+	if want := "unset" + strings.Repeat(" ERR_ACCESS_DENIED", 4); err == nil || !strings.HasSuffix(err.Error(), want) {
+		t.Errorf("got %v, want %s", err, want)
+	}
+}
+
+func TestCodeThatNodeCannotCompileIsNotACrashOfTheRun(t *testing.T) {
+	wasm := built.Read(t, "probe.wasm")
+	for _, section := range must(Sections(wasm)) {
+		if code := (&reader{bytes: section.Content}); section.ID == Code {
+			for range code.uint() {
+				body := code.next(code.uint())
+				body[len(body)-1] = 0xff // an unknown instruction in place of the end
+			}
+		}
+	}
+	module := must(newNode(t).Load(t.Context(), Lab{Wasm: func() ([]byte, error) { return wasm, nil }}))
+	if _, err := module.Start(t.Context(), recording.World{Members: 1}, 1, Options{}); !errors.Is(err, ErrEngine) {
+		t.Errorf("got %v, want %v", err, ErrEngine)
+	}
 }

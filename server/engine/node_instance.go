@@ -2,21 +2,15 @@ package engine
 
 import (
 	"bytes"
-	"cmp"
 	"context"
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
-	"hash"
 	"io"
-	"time"
+	"slices"
 
 	"quorumlab/lab/event"
 	"quorumlab/lab/recording"
-	"quorumlab/server/engine/checkpoint"
-	"quorumlab/server/released"
 )
 
 // The messages of static/src/node/engine.ts.
@@ -32,182 +26,165 @@ type (
 		Ticks int   `json:"ticks,omitempty"`
 		Save  bool  `json:"save,omitempty"`
 
-		inputs []byte    // given before the ticks; each follows a newline
+		inputs [][]byte  // given before the ticks
 		state  io.Reader // follows a request to restore
 	}
 	reply struct {
-		Ticks                  int
-		NowMicros, MemoryBytes int64
-		Refused, Crash         string
-		Bytes                  int64 // how many follow: the new events, or the state after a request to save
+		position
+		Rejected       bool // the last input was
+		Refused, Crash string
+		Bytes          int64 // how many follow: the new events, or the state after a request to save
 	}
 )
 
-// run is a simulation in a child process. It implements Running, Advancer and replaySimulation.
-type run struct {
-	ctx     context.Context
-	engine  *Node
-	process *process
-	opts    Options
-	last    reply // its MemoryBytes are charged to opts.Memory
-	hash    hash.Hash
-	events  int
-	log     *checkpoint.Log
+// maxBatchBytes bounds the inputs of one request, which the child holds in memory twice.
+const maxBatchBytes = 1 << 20
+
+// child is a simulation in a process of Node.js.
+type child struct {
+	lab     nodeLab
+	run     *Run
+	process *process     // nil if none could be started
+	charged int64        // to the run's memory budget
 	lines   bytes.Buffer // reused for each reply
+
+	booted bool
+	inputs []recording.Input // all that it was given, for a replacement of the process
+	losses int               // of processes
 }
 
-// Begin lets a Player use a lab.
-func (e *Node) Begin(ctx context.Context, lab string) Begin {
-	return func(options *PlayOptions, see func([]byte)) (Running, error) {
-		opts := options.Host
-		opts.OnEvent, opts.Checkpoints = see, nil
-		r, _, err := e.resume(ctx, &recording.Recording{Lab: lab, World: options.World, Seed: options.Seed}, opts)
-		return r, err
+func (e nodeLab) start(r *Run, state io.Reader, old instance) (instance, error) {
+	c := &child{lab: e, run: r}
+	var err error
+	if old, ok := old.(*child); ok && old.process != nil {
+		c.process, c.charged = old.process, old.charged
+	} else if c.process, err = e.acquire(r.ctx, e.Lab); err != nil && !errors.Is(err, errLost) {
+		return nil, err
 	}
-}
-
-// resume is like Module.Resume.
-func (e *Node) resume(
-	ctx context.Context, rec *recording.Recording, opts Options,
-) (*run, []recording.Input, error) {
-	r := &run{ctx: ctx, engine: e, opts: opts, hash: sha256.New(), log: opts.Checkpoints.NewLog(rec)}
-	start := func(state io.Reader) (err error) {
-		if r.process, err = e.acquire(ctx, rec.Lab); err != nil {
-			return err
-		}
-		b := &boot{rec.World, rec.Seed, []event.Type{event.Ready, event.Prompt, event.Verdict}, state != nil}
-		b.World.Epoch = cmp.Or(b.World.Epoch, released.HostOf(rec.Lab).Epoch)
-		if err = r.simulate(request{Boot: b, state: state}); err != nil {
-			r.Close()
-		}
-		return err
-	}
-	inputs, restored, err := r.log.Resume(rec, start, r.deliver)
-	if err != nil {
-		err = errors.Join(ErrEngine, err, r.Close())
-	} else if !restored {
-		err = start(nil)
+	if state != nil && r.origin == nil { // a checkpoint can be read only once, and the run does not depend on it
+		err = c.simulate(c.bootRequest(state))
+	} else {
+		err = c.surviving(func() error { return c.simulate(c.originRequest()) })
 	}
 	if err != nil {
-		return nil, nil, err
+		c.close()
+		return nil, err
 	}
-	return r, rec.Inputs[inputs:], nil
+	c.booted = true
+	return c, nil
 }
 
-// simulate sends a request, and delivers the events that it causes.
-func (r *run) simulate(req request) error {
-	r.lines.Reset()
-	err := r.call(req, &r.lines)
-	_, crashed := err.(*Crash)
-	if err != nil && !crashed {
-		return err
+func (c *child) bootRequest(state io.Reader) request {
+	r := c.run
+	return request{Boot: &boot{r.world, r.seed, slices.Concat(wakingEvents, r.options.Wake), state != nil}, state: state}
+}
+
+// originRequest asks for the simulation as it was before any input.
+func (c *child) originRequest() request {
+	if c.run.origin == nil {
+		return c.bootRequest(nil)
 	}
-	for r.lines.Len() > 0 {
-		line := r.lines.Next(bytes.IndexByte(r.lines.Bytes(), '\n') + 1)
-		if line = line[:len(line)-1]; !crashed || r.lines.Len() > 0 {
-			r.log.Event(line)
-			r.deliver(line)
-		} else if r.opts.OnEvent != nil {
-			r.opts.OnEvent(line) // the host's crash event is neither counted nor hashed
+	return c.bootRequest(bytes.NewReader(c.run.origin))
+}
+
+func (c *child) step(inputs [][]byte, ticks int) (rejected bool, err error) {
+	for more := true; more && err == nil; more = len(inputs) > 0 {
+		var req request
+		for size := 0; len(inputs) > 0 && size < maxBatchBytes; inputs = inputs[1:] {
+			req.inputs, size = append(req.inputs, inputs[0]), size+len(inputs[0])
+		}
+		if len(inputs) == 0 {
+			req.Ticks = ticks
+		}
+		now := c.run.at.Ticks
+		err = c.surviving(func() error {
+			got, err := c.exchange(req, c.emptyLines())
+			rejected = got.Rejected
+			return c.accept(got, err)
+		})
+		if !c.lab.config.Live {
+			for _, text := range req.inputs {
+				c.inputs = append(c.inputs, recording.Input{Tick: now, Data: text})
+			}
 		}
 	}
-	return err
+	return rejected, err
 }
 
-var lineEnd = []byte("\n")
-
-func (r *run) deliver(line []byte) {
-	r.hash.Write(line)
-	r.hash.Write(lineEnd)
-	r.events++
-	if r.opts.OnEvent != nil {
-		r.opts.OnEvent(line)
-	}
+func (c *child) emptyLines() *bytes.Buffer {
+	c.lines.Reset()
+	return &c.lines
 }
 
-// call sends a request, and copies the bytes that follow the reply to out.
-func (r *run) call(req request, out io.Writer) error {
-	message, err := json.Marshal(req)
-	if err != nil {
-		return err
-	}
-	ctx := r.ctx
-	if !r.opts.Deadline.IsZero() {
-		var cancel func()
-		ctx, cancel = context.WithDeadlineCause(ctx, r.opts.Deadline, ErrDeadline)
-		defer cancel()
-	}
-	got, err := r.process.exchange(ctx, append(message, req.inputs...), req.state, out)
+func (c *child) simulate(req request) error { return c.accept(c.exchange(req, c.emptyLines())) }
+
+// accept delivers the events of a reply, and returns why the run has ended, if it has.
+func (c *child) accept(got reply, err error) error {
+	r := c.run
 	switch {
-	case ctx.Err() != nil:
-		return context.Cause(ctx)
 	case err != nil:
-		return fmt.Errorf("%w: %w", ErrEngine, err)
-	case starved(got, r.engine.config.MemoryBytes):
+		return err
+	case starved(got, c.lab.config.MemoryBytes):
 		return ErrMemory
-	case got.Crash != "":
-		return &Crash{Text: got.Crash}
 	case got.Refused != "":
 		return &Refused{Text: got.Refused}
-	case !r.opts.Memory.Take(got.MemoryBytes - r.last.MemoryBytes):
+	case got.Crash == "" && !r.options.Memory.Take(got.MemoryBytes-c.charged):
 		return ErrMemory
 	}
-	r.last = got
+	for line := range bytes.Lines(c.lines.Bytes()) {
+		r.emitted(line[:len(line)-1])
+	}
+	if r.at = got.position; got.Crash != "" {
+		return r.crashed(got.Crash)
+	}
+	c.charged = got.MemoryBytes
 	return nil
 }
 
-func (r *run) SaveCheckpoint() {
-	r.log.Save(r.Ticks(), func(w io.Writer) error { return r.call(request{Save: true}, w) })
+// exchange sends a request, and copies the bytes that follow the reply to out.
+func (c *child) exchange(req request, out io.Writer) (reply, error) {
+	if c.process == nil {
+		return reply{}, fmt.Errorf("%w: %w while it was starting", ErrEngine, errLost)
+	}
+	head, err := json.Marshal(req)
+	if err != nil {
+		return reply{}, err
+	}
+	ctx := c.run.ctx
+	if until := c.run.options.Deadline; !until.IsZero() {
+		var cancel func()
+		ctx, cancel = context.WithDeadlineCause(ctx, until, ErrDeadline)
+		defer cancel()
+	}
+	message := bytes.Join(append([][]byte{head}, req.inputs...), newline)
+	got, err := c.process.exchange(ctx, c.lab.patience[c.losses], message, req.state, out)
+	if ctx.Err() != nil {
+		return got, context.Cause(ctx)
+	} else if err != nil {
+		return got, fmt.Errorf("%w: %w", ErrEngine, err)
+	}
+	return got, nil
 }
 
-// Input returns no error for an input that the lab rejects: the rejection is part of the run.
-func (r *run) Input(data json.RawMessage) error {
-	inputs, err := r.appendInput(nil, data)
-	if err != nil {
+func (c *child) writeState(w io.Writer) error {
+	return c.surviving(func() error {
+		got, err := c.exchange(request{Save: true}, w)
+		switch {
+		case err != nil && got.Bytes > 0: // not errLost, because w has a part of the state
+			return fmt.Errorf("%w: the state is incomplete: %v", ErrEngine, err)
+		case err == nil && got.Refused != "":
+			return fmt.Errorf("%w: %s", ErrMemory, got.Refused)
+		}
 		return err
-	}
-	return r.simulate(request{inputs: inputs})
+	})
 }
 
-// appendInput adds an input to those of the next request.
-func (r *run) appendInput(inputs []byte, data json.RawMessage) ([]byte, error) {
-	text, err := recording.Canonical(data)
-	if err != nil {
-		return nil, fmt.Errorf("input: %w", err)
+// close frees the simulation's memory, and returns the process to the pool.
+func (c *child) close() {
+	if c.process != nil {
+		// A process that fails is not reused.
+		_, _ = c.process.exchange(c.run.ctx, loadTimeout, []byte("{}"), nil, io.Discard)
+		c.lab.release(c.process)
 	}
-	if len(text) > MaxInputBytes {
-		return nil, fmt.Errorf("input: %d bytes of JSON exceed the limit of %d", len(text), MaxInputBytes)
-	}
-	r.log.Input(r.Ticks(), text)
-	return append(append(inputs, '\n'), text...), nil
-}
-
-func (r *run) Advance(ticks int) error {
-	if turn := r.opts.Turns; turn != nil && turn.Over() {
-		paused := time.Now()
-		if err := turn.Wait(r.ctx); err != nil {
-			return err
-		}
-		if !r.opts.Deadline.IsZero() {
-			r.opts.Deadline = r.opts.Deadline.Add(time.Since(paused))
-		}
-	}
-	return r.simulate(request{Ticks: ticks})
-}
-
-func (r *run) Tick() error      { return r.Advance(1) }
-func (r *run) Ticks() int       { return r.last.Ticks }
-func (r *run) Events() int      { return r.events }
-func (r *run) Hash() string     { return hex.EncodeToString(r.hash.Sum(nil)) }
-func (r *run) NowMicros() int64 { return r.last.NowMicros }
-
-// Close frees the simulation's memory and returns the process to the engine.
-func (r *run) Close() error {
-	if r.process != nil {
-		_, _ = r.process.exchange(r.ctx, []byte("{}"), nil, io.Discard) // a process that fails is not reused
-		r.opts.Memory.Give(r.last.MemoryBytes)
-		r.engine.release(r.process)
-		r.process, r.last.MemoryBytes = nil, 0
-	}
-	return nil
+	c.run.options.Memory.Give(c.charged)
 }

@@ -17,9 +17,13 @@ import (
 )
 
 const (
-	wasmPageBytes = 64 << 10
-	pipeBytes     = 64 << 10 // what a pipe holds on Linux
+	pipeBytes = 64 << 10 // what a pipe holds on Linux
+	// loadTimeout is far above the fraction of a second that loading takes, because a busy machine must not fail it.
+	loadTimeout = 2 * time.Minute
 )
+
+// errLost says that a process has exited, or was killed because it did not reply.
+var errLost = errors.New("node stopped")
 
 // inherited is what Node.js and its version managers need. The rest of the environment may contain passwords.
 var inherited = []string{"PATH", "HOME", "LD_LIBRARY_PATH", "SYSTEMROOT"}
@@ -54,21 +58,18 @@ const (
 	optimizeSooner = "--wasm-tiering-budget=10000000"
 )
 
-func (e *Node) spawn(ctx context.Context, sha256 string) (*process, error) {
-	lab, err := e.config.Find(sha256)
-	if err != nil {
-		return nil, err
+func (e *Node) spawn(ctx context.Context, lab Lab) (*process, error) {
+	tiering := optimizeHotCodeOnly
+	if e.config.Live {
+		tiering = optimizeSooner
 	}
-	wasm, err := lab.Wasm()
-	if err != nil {
-		return nil, err
-	}
-	// Neither the script nor the lab is written to a file, so a read-only file system works.
-	cmd := exec.Command(e.node, "--expose-gc", e.tiering,
-		fmt.Sprint("--wasm-max-mem-pages=", e.config.MemoryBytes/wasmPageBytes),
-		"--eval", `new Function("require", process.env.QUORUMLAB_ENGINE)(require)`)
-	cmd.Env = append(environment(), "QUORUMLAB_ENGINE="+e.config.Script)
-	p := &process{lab: sha256, cmd: cmd}
+	// --permission denies all files, the network and further processes. So the script and the lab do not come from files,
+	// and a read-only file system works.
+	cmd := exec.Command(e.node, "--permission", "--expose-gc", tiering, "--wasm-lazy-validation",
+		fmt.Sprint("--wasm-max-mem-pages=", e.config.MemoryBytes/pageBytes),
+		"--eval", `new Function("require", process.env.QUORUMLAB_SCRIPT)(require)`)
+	cmd.Env = append(environment(), "QUORUMLAB_SCRIPT="+e.config.Script)
+	p := &process{lab: lab.SHA256, cmd: cmd}
 	cmd.Stderr, cmd.SysProcAttr, cmd.WaitDelay = &p.stderr, childAttributes(), time.Second
 	in, err := cmd.StdinPipe()
 	if err != nil {
@@ -82,13 +83,25 @@ func (e *Node) spawn(ctx context.Context, sha256 string) (*process, error) {
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
-	_, err = p.exchange(ctx, wasm, nil, io.Discard)
+	wasm, err := lab.Wasm() // while Node.js starts
+	if err != nil {
+		p.stop()
+		return nil, err
+	}
+	_, err = p.exchange(ctx, loadTimeout, exportGlobals(wasm), nil, io.Discard)
 	return p, err
 }
 
 // exchange sends a message, followed by a state if there is one. It waits for the reply, and copies the bytes that
-// follow it to out. After an error, which includes the end of ctx, the process is gone, unless only out has failed.
-func (p *process) exchange(ctx context.Context, message []byte, state io.Reader, out io.Writer) (got reply, err error) {
+// follow it to out. If ctx or the patience ends first, or the process fails, the process is gone and the error is errLost.
+func (p *process) exchange(
+	ctx context.Context, patience time.Duration, message []byte, state io.Reader, out io.Writer,
+) (got reply, err error) {
+	if patience > 0 {
+		var cancel func()
+		ctx, cancel = context.WithTimeout(ctx, patience)
+		defer cancel()
+	}
 	disarm := context.AfterFunc(ctx, func() { _ = p.cmd.Process.Kill() })
 	var line []byte
 	var failed error
@@ -107,8 +120,8 @@ func (p *process) exchange(ctx context.Context, message []byte, state io.Reader,
 		return got, failed
 	}
 	p.stop()
-	text := fmt.Sprintf("node stopped (%s) %.500s", p.cmd.ProcessState, strings.TrimSpace(p.stderr.String()))
-	return got, errors.New(strings.TrimSpace(text))
+	details := fmt.Sprintf("(%s) %.500s", p.cmd.ProcessState, strings.TrimSpace(p.stderr.String()))
+	return got, fmt.Errorf("%w %s", errLost, strings.TrimSpace(details))
 }
 
 // send writes a message as one frame, and a state as several frames of which the last is empty.

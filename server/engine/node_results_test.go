@@ -16,7 +16,7 @@ import (
 	"quorumlab/server/verify"
 )
 
-func init() { engine.BuiltLab = testlab.Module }
+func init() { engine.BuiltLab = testlab.InWazero }
 
 func must[T any](value T, err error) T {
 	if err != nil {
@@ -28,14 +28,14 @@ func must[T any](value T, err error) T {
 func TestResultsEqualWazeros_slow(t *testing.T) {
 	ctx := t.Context()
 	node, module := engine.Engines(t, "lab.wasm")
-	lab, all := module.SHA256(), must(exercises.All())
+	all := must(exercises.All())
 	find := func(id string) *exercises.Exercise {
 		return all[slices.IndexFunc(all, func(e *exercises.Exercise) bool { return e.ID == id })]
 	}
 	for id, solved := range map[string]bool{"kill-the-leader": false, "cka-deployment": true} {
 		e := find(id)
 		known := engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
-		player := must(engine.StartPlayerIn(lab, node.Begin(ctx, lab), engine.PlayOptions{World: e.World, Seed: 7, Exercise: &known}))
+		player := must(engine.StartPlayer(ctx, node, engine.PlayOptions{World: e.World, Seed: 7, Exercise: &known}))
 		script := "echo 'é\u2028😀 \"type\":\"verdict\"'\n"
 		if solved {
 			script += e.Solution
@@ -54,7 +54,7 @@ func TestResultsEqualWazeros_slow(t *testing.T) {
 		}
 	}
 	e := find("runbook-roll")
-	got := must(runbook.RunIn(node.Begin(ctx, lab), e, e.Solution, 1, engine.Options{}))
+	got := must(runbook.RunIn(engine.PlayWithin(ctx, node), e, e.Solution, 1, engine.Options{}))
 	want := must(runbook.RunIn(engine.PlayWithin(ctx, module), e, e.Solution, 1, engine.Options{}))
 	if got != want || got.Answered == 0 {
 		t.Errorf("runbook:\nnode:   %+v\nwazero: %+v", got, want)
@@ -62,7 +62,7 @@ func TestResultsEqualWazeros_slow(t *testing.T) {
 	t.Run("files, a mark and a trace", func(t *testing.T) { compareAuthoring(t, node, module) })
 }
 
-func compareAuthoring(t *testing.T, node *engine.Node, module *engine.Module) {
+func compareAuthoring(t *testing.T, node, module *engine.Module) {
 	e := must(exercises.Folder{Name: "draft", FS: fstest.MapFS{
 		"exercise.yaml": {Data: []byte(`{version: 2, title: Draft, lesson: health, minutes: 5, level: 1,
  cluster: {members: 3}, files: [{from: task.md, to: note}], start: "cat note missing", fault: lab kill leader,

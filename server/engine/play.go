@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"time"
 
@@ -90,19 +89,13 @@ func (e *Stuck) Error() string {
 
 // Running is a world that a Player types into: a [*Run], or one of a test's own process.
 type Running interface {
-	Tick() error
+	Advance(ticks int) error
 	Input(data json.RawMessage) error
 	Ticks() int
 	Events() int
 	Hash() string
 	NowMicros() int64
 	Close() error
-}
-
-// Advancer is a [Running] for which single ticks are expensive, such as one in another process.
-type Advancer interface {
-	// Advance runs at least one and at most so many ticks. It stops after a ready, prompt or verdict event.
-	Advance(ticks int) error
 }
 
 // Begin begins the world of the options, whose events go to see.
@@ -176,7 +169,7 @@ func newPlayer(lab string, options PlayOptions) (*Player, error) {
 // boot gives the run the recorded inputs that it has not had yet, and waits for the first prompt.
 func (p *Player) boot(inputs []recording.Input) error {
 	for _, input := range inputs {
-		if err := p.give(input.Data); err != nil {
+		if err := unlessRefused(p.run.Input(input.Data)); err != nil {
 			return err
 		}
 	}
@@ -202,15 +195,11 @@ func virtual(ticks int) time.Duration {
 
 // until ticks until done, at most so often; then it gives late.
 func (p *Player) until(ticks int, done func() bool, late error) error {
-	advance := func(int) error { return p.run.Tick() }
-	if batched, ok := p.run.(Advancer); ok {
-		advance = batched.Advance
-	}
 	for end := p.run.Ticks() + ticks; p.run.Ticks() < end; {
 		if done() {
 			return nil
 		}
-		if err := advance(end - p.run.Ticks()); err != nil {
+		if err := p.run.Advance(end - p.run.Ticks()); err != nil {
 			return err
 		}
 	}
@@ -226,16 +215,7 @@ func (p *Player) input(value any) error {
 		return err
 	}
 	p.rec.Inputs = append(p.rec.Inputs, recording.Input{Tick: p.run.Ticks(), Data: text})
-	return p.give(text)
-}
-
-func (p *Player) give(text json.RawMessage) error {
-	err := p.run.Input(text)
-	var refused *Refused
-	if errors.As(err, &refused) {
-		return nil // told by its event
-	}
-	return err
+	return unlessRefused(p.run.Input(text))
 }
 
 // Line types one line and waits until the shell shows its prompt again. A
@@ -258,7 +238,7 @@ func (p *Player) Strict() error {
 	return p.input(map[string]any{"type": "strict", "session": PlayerSession})
 }
 
-// Wait lets virtual time pass until done, or for so long.
+// Wait lets virtual time pass until done, or for so long. done may depend only on the events that end [Run.Advance].
 func (p *Player) Wait(atMost time.Duration, done func() bool) error {
 	return p.until(ticksOf(atMost), done, nil)
 }

@@ -106,7 +106,7 @@ type Executor interface {
 	Play(ctx context.Context, a *Attempt) (*Outcome, error)
 }
 
-// Here is the Executor of this process: wazero.
+// Here is the Executor that types into lab.wasm, in the engine of its module.
 type Here struct{ Module *Module }
 
 // Play implements Executor.

@@ -18,40 +18,23 @@ import (
 	"quorumlab/internal/test/built"
 	"quorumlab/lab/recording"
 	"quorumlab/server/engine/checkpoint"
-	"quorumlab/static/bundle"
 )
 
-// node is an executor of one Node with the player of static/src/node.
-func node(t *testing.T, lab string) *Processes {
-	t.Helper()
-	out := t.TempDir()
-	if err := bundle.Node(out, []string{"../../static/src/node/player.ts"}); err != nil {
-		t.Fatal(err)
-	}
-	wasm, err := os.ReadFile(lab)
-	if err != nil {
-		t.Fatal(err)
-	}
-	sum := sha256.Sum256(wasm)
-	p, err := StartProcesses(t.Context(), []string{"node", filepath.Join(out, "player.js"), lab}, hex.EncodeToString(sum[:]), 1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(p.Close)
-	return p
+func node(t *testing.T, file string) Here {
+	return Here{must(newNode(t).Load(t.Context(), builtLab(t, file)))}
 }
 
 // TestNodePlaysAsWazeroDoes_slow: the same attempt has the same events under both,
 // so the same verdict, to the hash.
 func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
-	here, v8 := Here{BuiltLab(t)}, node(t, built.Path(t, "lab.wasm"))
+	here, v8 := Here{BuiltLab(t)}, node(t, "lab.wasm")
 	for _, test := range []struct {
 		exercise, script string
 		seed             uint64
 		want             string // the step that it stops at; empty: it passes
 	}{
 		{"kill-the-leader", "solution.sh", 1, ""},
-		{"kill-the-leader", "wrong/kill-a-follower.sh", 1, "leader-down"}, // goes on from where the solution began
+		{"kill-the-leader", "wrong/kill-a-follower.sh", 1, "leader-down"},
 		{"browse-registry", "", 4, "pods"},
 	} {
 		a := attemptAt(t, test.exercise, test.script, test.seed)
@@ -70,7 +53,7 @@ func TestNodePlaysAsWazeroDoes_slow(t *testing.T) {
 }
 
 func TestAttemptsShareTheirStartup_slow(t *testing.T) {
-	here, dir := Here{BuiltLab(t)}, checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
+	here, dir := node(t, "lab.wasm"), checkpoint.Dir{Path: t.TempDir(), MaxBytes: 1 << 30}
 	var saved os.FileInfo
 	for _, script := range []string{"solution.sh", "wrong/kill-a-follower.sh"} {
 		a := attemptAt(t, "kill-the-leader", script, 1)
@@ -119,13 +102,13 @@ func attemptAt(t *testing.T, id, script string, seed uint64) *Attempt {
 // TestNodeEndsAsWazeroDoes_slow: what ends an attempt early has the same words under
 // both. The world is the probe, which crashes when it is told to.
 func TestNodeEndsAsWazeroDoes_slow(t *testing.T) {
-	lab, wasm := built.Path(t, "probe.wasm"), built.Read(t, "probe.wasm")
+	wasm := built.Read(t, "probe.wasm")
 	m, err := Compile(t.Context(), wasm, "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = m.Close(context.Background()) })
-	here, v8 := Here{m}, node(t, lab)
+	here, v8 := Here{m}, node(t, "probe.wasm")
 	for _, test := range []struct{ name, token, script, want string }{
 		{"a world that is never ready", "idle", "", "the simulation was not ready after 2m0s"},
 		{"a world that will not boot", "refuse", "", "refused: {"},
@@ -230,7 +213,7 @@ func TestASealedAttemptEndsWithAVerdict_slow(t *testing.T) {
 	if !want.Verdict.Passed {
 		t.Errorf("wazero: got %+v", want.Verdict)
 	}
-	if got, err := node(t, built.Path(t, "lab.wasm")).Play(t.Context(), a); err != nil || !reflect.DeepEqual(got, want) {
+	if got, err := node(t, "lab.wasm").Play(t.Context(), a); err != nil || !reflect.DeepEqual(got, want) {
 		t.Errorf("Node: %v\n got %+v\nwant %+v", err, got, want)
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"quorumlab/lab/recording"
 )
 
-// Processes is an Executor of other processes, such as Node with
-// static/src/node/player.ts. Each answers one attempt at a time: a line of
+// Processes is an Executor of other processes, such as the native player in
+// wasm/player_test.go. Each answers one attempt at a time: a line of
 // JSON in, a line of JSON out. A process that has answered may exit with status 0,
 // for example to free its memory, and a new one takes over. Any other exit fails the attempt.
 type Processes struct {
@@ -91,7 +91,7 @@ func (p *Processes) Play(ctx context.Context, a *Attempt) (*Outcome, error) {
 // errRetired means that a process exited normally after an earlier attempt, so it has not begun this one.
 var errRetired = errors.New("the player has finished its attempts")
 
-// job is what a process is asked: Job in static/src/node/player.ts.
+// job is what a process is asked.
 type job struct {
 	World      recording.World `json:"world"`
 	Seed       uint64          `json:"seed"`
@@ -114,7 +114,7 @@ func jobOf(a *Attempt) *job {
 	}
 }
 
-// playerAnswer is what comes back: Answer there.
+// playerAnswer is what comes back.
 type playerAnswer struct {
 	Result
 	Kept       []string `json:"kept"`

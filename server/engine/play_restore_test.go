@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"testing"
 
+	"quorumlab/internal/test/testlab"
 	"quorumlab/internal/test/testsnapshot"
 	"quorumlab/lab/recording"
 	"quorumlab/server/engine"
@@ -12,7 +13,7 @@ import (
 // BenchmarkRestore does what `play --snapshot` does to open a file, restore three members and list some keys. Run it
 // with -benchtime 1x.
 func BenchmarkRestore(b *testing.B) {
-	module := engine.BuiltLab(b)
+	module := testlab.Module(b)
 	for _, keys := range []int{70_000, 140_000, 700_000} {
 		b.Run(fmt.Sprint(keys, "keys"), func(b *testing.B) {
 			options := engine.PlayOptions{

@@ -11,9 +11,7 @@ import (
 // replaySimulation is a run that has booted or been restored.
 type replaySimulation interface {
 	Ticks() int
-	// Input returns no error for an input that the lab rejects, because the rejection is part of the run.
 	Input(data json.RawMessage) error
-	// Advance runs at least one and at most so many ticks. It stops after a verdict event.
 	Advance(ticks int) error
 	SaveCheckpoint()
 }
@@ -39,7 +37,7 @@ func feedRecording(sim replaySimulation, rec *recording.Recording, inputs []reco
 	for saved := sim.Ticks(); ; {
 		now := sim.Ticks()
 		for ; len(inputs) > 0 && inputs[0].Tick == now; inputs = inputs[1:] {
-			if err := sim.Input(inputs[0].Data); err != nil {
+			if err := unlessRefused(sim.Input(inputs[0].Data)); err != nil {
 				return err
 			}
 		}

@@ -76,8 +76,7 @@ func (s *session) play(from *checkpoint, lines []string) error {
 		for _, line := range from.startup {
 			see(line)
 		}
-		state := bytes.NewReader(from.state)
-		s.run, err = s.module.Restore(s.ctx, from.world, from.seed, state, engine.Options{OnEvent: see}, s.run)
+		s.run, err = s.module.Restore(s.ctx, from.world, from.seed, from.state, engine.Options{OnEvent: see}, s.run)
 		return s.run, err
 	})
 	if err != nil {

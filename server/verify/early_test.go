@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/internal/course/exercises"
-	"quorumlab/internal/test/built"
+	"quorumlab/internal/test/testlab"
 	"quorumlab/server/engine"
 	"quorumlab/server/verify"
 )
@@ -21,7 +21,7 @@ import (
 // replay gives which ends as soon as every step is decided; of solutions, and of
 // attempts that do not pass.
 func TestNothingAfterAVerdictChangesIt(t *testing.T) {
-	module, replays := lab(t)
+	module := testlab.Module(t)
 	var group errgroup.Group
 	group.SetLimit(runtime.NumCPU())
 	for _, id := range []string{
@@ -34,7 +34,7 @@ func TestNothingAfterAVerdictChangesIt(t *testing.T) {
 			t.Fatal(err)
 		}
 		exercise := engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec}
-		early := verify.New(replays, func(string) ([]engine.Exercise, error) { return []engine.Exercise{exercise}, nil }, verify.Limits{Early: true})
+		early := verify.New(module, func(string) ([]engine.Exercise, error) { return []engine.Exercise{exercise}, nil }, verify.Limits{Early: true})
 		scripts := []exercises.Script{{Name: "solution", Text: e.Solution}}
 		for _, script := range append(scripts, e.Wrong[:min(1, len(e.Wrong))]...) {
 			group.Go(func() error {
@@ -80,17 +80,4 @@ func wholeRun(ctx context.Context, module *engine.Module, e *engine.Exercise, sc
 	}
 	err = errors.Join(run.Line("lab kill leader; etcdctl del --prefix ''"), run.Wait(3*time.Second, func() bool { return false }))
 	return run, err
-}
-
-// lab is what `make lab` builds: as a learner runs it, and as a server does.
-func lab(t *testing.T) (*engine.Module, *engine.Labs) {
-	t.Helper()
-	wasm := built.Read(t, "lab.wasm")
-	module, err := engine.Compile(t.Context(), wasm, built.CacheDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = module.Close(context.Background()) })
-	today := engine.Lab{SHA256: module.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
-	return module, engine.NewLabs(today, engine.CompileInterruptible, built.CacheDir())
 }

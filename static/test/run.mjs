@@ -2,7 +2,6 @@
 //
 //   node static/test/run.mjs node      static/test/{,slow/}*.test.ts and src/**/*.test.ts, in Node
 //   node static/test/run.mjs browser   static/test/browser/{,quick/}*.test.ts, which drive Chromium
-//   node static/test/run.mjs bench     src/node/bench.ts, and joins its figures to wazero's
 //   node static/test/run.mjs shots     test/shots/shots.ts: pictures of the page into dist/shots
 //   node static/test/run.mjs pictures  test/rooms.mjs: a workshop for the manual; with a folder, all of its pages into that
 //   node static/test/run.mjs lighthouse  test/lighthouse.mjs, on the served site
@@ -22,7 +21,7 @@
 // for the browser), QUORUMLAB_LAB (lab.wasm), QUORUMLAB_BIN and QUORUMLAB_CHROMIUM.
 
 import { spawn, spawnSync } from "node:child_process";
-import { existsSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { parseArgs } from "node:util";
@@ -254,19 +253,7 @@ function waiting() {
   return withSite(join(root, "static/test/waiting.mjs"), []);
 }
 
-function bench() {
-  const out = join(root, "dist/bench");
-  mkdirSync(out, { recursive: true });
-  const [script] = bundle([join(root, "static/src/node/bench.ts")], out);
-  const v8 = run(process.execPath, [script, lab, out], { stdio: ["ignore", "pipe", "inherit"] });
-  const wazero = JSON.parse(readFileSync(join(root, "dist/bench-wazero.json"), "utf8"));
-  const both = { wazero, v8: JSON.parse(v8.stdout.toString()) };
-  writeFileSync(join(root, "dist/bench.json"), `${JSON.stringify(both, null, 2)}\n`);
-  console.log(JSON.stringify(both, null, 2));
-  return 0;
-}
-
-const jobs = { node, browser, bench, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting, replaying, restoring, layout };
+const jobs = { node, browser, shots, pictures, lighthouse, frames, earlier, opening, paging, waiting, replaying, restoring, layout };
 
 function parseCommandLine() {
   try {

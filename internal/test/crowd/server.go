@@ -1,5 +1,5 @@
 // Package crowd fills a real `quorumlab serve --data` with simulated people: it is under
-// `make bench-class` and the tests that kill the server. Nothing of it is handed on.
+// `make bench ONLY=class` and the tests that kill the server. Nothing of it is handed on.
 package crowd
 
 import (

@@ -3,7 +3,8 @@ package testlab
 
 import (
 	"context"
-	"os"
+	"crypto/sha256"
+	"fmt"
 	"sync"
 	"testing"
 
@@ -11,24 +12,43 @@ import (
 	"quorumlab/server/engine"
 )
 
-// Module returns dist/lab.wasm, compiled once per process. Do not close it.
+// Module returns dist/lab.wasm in Node.js, which the build requires. It is loaded once per process. Do not close it.
 func Module(t testing.TB) *engine.Module {
 	t.Helper()
-	path := built.Path(t, "lab.wasm")
-	compile.Do(func() {
-		var wasm []byte
-		if wasm, compileErr = os.ReadFile(path); compileErr == nil {
-			module, compileErr = engine.Compile(context.Background(), wasm, built.CacheDir())
+	return inNode.load(t, func(ctx context.Context, lab engine.Lab) (*engine.Module, error) {
+		node, err := engine.NewNode(engine.NodeConfig{Script: string(built.Read(t, "engine.js"))})
+		if err != nil {
+			return nil, err
 		}
+		return node.Load(ctx, lab)
 	})
-	if compileErr != nil {
-		t.Fatal(compileErr)
-	}
-	return module
 }
 
-var (
-	compile    sync.Once
-	module     *engine.Module
-	compileErr error
-)
+// InWazero is like [Module], for tests of that engine.
+func InWazero(t testing.TB) *engine.Module {
+	t.Helper()
+	return inWazero.load(t, engine.InWazero(engine.Compile, built.CacheDir()))
+}
+
+var inNode, inWazero shared
+
+type shared struct {
+	mu     sync.Mutex
+	module *engine.Module
+}
+
+func (s *shared) load(t testing.TB, load engine.Loader) *engine.Module {
+	t.Helper()
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.module == nil {
+		wasm := built.Read(t, "lab.wasm")
+		lab := engine.Lab{SHA256: fmt.Sprintf("%x", sha256.Sum256(wasm)), Wasm: func() ([]byte, error) { return wasm, nil }}
+		module, err := load(context.Background(), lab)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s.module = module
+	}
+	return s.module
+}

@@ -26,7 +26,7 @@ type running struct {
 	began   time.Duration
 }
 
-func (p *replayPlayer) now() time.Duration { return p.passed }
+func (p *replayPlayer) now() time.Duration { return p.passed() }
 
 // took is how long a step took where it was recorded.
 func took(s *scenario.Step) time.Duration { return time.Duration(s.Ms) * time.Millisecond }
@@ -54,7 +54,7 @@ func (p *replayPlayer) atOnce(steps []scenario.Step, outcomes []replayOutcome) e
 			longest = max(longest, took(s))
 			next++
 		}
-		if err := p.Tick(); err != nil {
+		if err := p.Advance(1); err != nil {
 			return err
 		}
 		rest := all[:0]

@@ -20,7 +20,9 @@ import (
 // replayWorld is what a replay drives. Its events go to Desk.See.
 type replayWorld interface {
 	Input(text []byte) error
-	Tick() error
+	// Advance returns after any event that a replay reads, or earlier.
+	Advance(ticks int) error
+	Ticks() int
 }
 
 // The sessions that are always there; those of commands in the background follow.
@@ -37,8 +39,8 @@ type replayDesk struct {
 	Ready     bool
 	Refused   string // the last input that was, and why
 
-	passed     time.Duration
-	lastCommit time.Duration // the value of passed when a member last committed an entry
+	lastCommit time.Duration // the end of the tick in which a member last committed an entry
+	committed  bool          // in the ticks that are running
 }
 
 // replayNewDesk is a desk whose world has yet to come.
@@ -52,7 +54,7 @@ func (d *replayDesk) See(e *event.Event) {
 	case event.Ready:
 		d.Ready = true
 	case event.Commit:
-		d.lastCommit = d.passed
+		d.committed = true
 	case event.Error:
 		d.Refused = e.Text
 	case event.Prompt, event.Command, event.Output, event.Exit:
@@ -62,10 +64,16 @@ func (d *replayDesk) See(e *event.Event) {
 	}
 }
 
-// Tick lets one tick of virtual time pass.
-func (d *replayDesk) Tick() error {
-	d.passed += replayTickTakes
-	return d.replayWorld.Tick()
+// passed returns the virtual time since boot.
+func (d *replayDesk) passed() time.Duration { return time.Duration(d.Ticks()) * replayTickTakes }
+
+// Advance lets at least one and at most so many ticks pass.
+func (d *replayDesk) Advance(ticks int) error {
+	err := d.replayWorld.Advance(ticks)
+	if d.committed {
+		d.lastCommit, d.committed = d.passed(), false
+	}
+	return err
 }
 
 // Give gives the world one input; one that it refuses is an error.
@@ -80,15 +88,15 @@ func (d *replayDesk) Give(value any) error {
 // replayTickTakes is the step in which virtual time moves.
 const replayTickTakes = recording.TickMicros * time.Microsecond
 
-// Wait lets virtual time pass until one of the conditions holds, or for so long.
+// Wait lets virtual time pass until one of the conditions holds, or for so long. They must depend only on events.
 func (d *replayDesk) Wait(atMost time.Duration, until ...func() bool) error {
-	for range int(atMost / replayTickTakes) {
+	for end := d.Ticks() + int(atMost/replayTickTakes); d.Ticks() < end; {
 		for _, done := range until {
 			if done() {
 				return nil
 			}
 		}
-		if err := d.Tick(); err != nil {
+		if err := d.Advance(end - d.Ticks()); err != nil {
 			return err
 		}
 	}

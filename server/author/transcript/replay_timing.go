@@ -22,13 +22,21 @@ const (
 // awaitControllers waits until the controllers have reacted to a command that has no recorded duration. Real
 // controllers do so while the next kubectl process starts, but the lab's kubectl starts instantly.
 func (p *replayPlayer) awaitControllers() error {
-	return p.Wait(quietTimeout, func() bool { return p.passed-p.lastCommit >= quietPeriod })
+	for end := p.passed() + quietTimeout; ; {
+		left := min(end, p.lastCommit+quietPeriod) - p.passed()
+		if left <= 0 {
+			return nil
+		}
+		if err := p.Advance(int(left / replayTickTakes)); err != nil {
+			return err
+		}
+	}
 }
 
 // alignClock waits until the time since boot is a multiple of period, plus offset. Elections take a random time,
 // which would otherwise shift all later steps relative to periodic work and to timestamps in whole seconds.
 func (p *replayPlayer) alignClock(period, offset time.Duration) error {
-	return p.Wait(period, func() bool { return p.passed%period == offset })
+	return p.Wait((period + offset - p.passed()%period) % period)
 }
 
 // slowDisk slows a member's disk and starts a write that changes no key. A slow disk has no effect until the next

@@ -75,7 +75,7 @@ const worldsTried = 16
 // happened in.
 func Replay(ctx context.Context, module *engine.Module, s *scenario.Scenario, options Options) (*Result, error) {
 	start := func(config recording.World, seed uint64, onEvent func([]byte)) (simulation, error) {
-		return module.Start(ctx, config, seed, engine.Options{OnEvent: onEvent})
+		return module.Start(ctx, config, seed, engine.Options{OnEvent: onEvent, Wake: awaited})
 	}
 	return replayWith(ctx, wasmWorld{module.SHA256(), start}, s, options)
 }

@@ -15,7 +15,7 @@ import (
 // simulation is an *engine.Run, or in tests a native simulation.
 type simulation interface {
 	Input(data json.RawMessage) error
-	Tick() error
+	Advance(ticks int) error
 	Ticks() int
 	NowMicros() int64
 	Close() error
@@ -145,6 +145,9 @@ func bootWorld(e wasmWorld, config recording.World, seed uint64) (*world, error)
 // kinds are the events that a replay has to see. The others are most of all.
 var kinds = engine.EventTypes(event.Ready, event.Prompt, event.Command, event.Output, event.Exit, event.Error,
 	event.Member, event.Role, event.Leader, event.Log)
+
+// awaited are the events on which a replay's waits depend.
+var awaited = []event.Type{event.Command, event.Exit, event.Member, event.Role, event.Leader, event.Commit}
 
 func (w *world) see(line []byte) {
 	if !engine.IsEvent(line, kinds) {

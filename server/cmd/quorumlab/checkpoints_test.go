@@ -60,14 +60,14 @@ func newClassroom(t *testing.T, compiled *queue.Verifier, id, form string) *clas
 }
 
 func compileEngine(t *testing.T, engine string) *queue.Verifier {
-	options := queue.VerifierOptions{Replays: 1, Engine: engine, Timeout: time.Hour, CheckpointMB: queue.DefaultCheckpointMB}
-	return queue.StartVerifier(t.Context(), &course.LabSource{}, nil, &course.Known{}, options, Discard)
+	options := queue.VerifierOptions{Replays: 1, Timeout: time.Hour, CheckpointMB: queue.DefaultCheckpointMB}
+	return queue.StartVerifier(t.Context(), &course.LabSource{Engine: engine}, nil, &course.Known{}, options, Discard)
 }
 
 // solve lets Ana enter a command after each wait, and then the solution.
 func (r *classroom) solve(waits ...time.Duration) *recording.Recording {
 	ctx, lab, known := r.T.Context(), r.compiled.Labs.Today(), course.Judgeable(r.exercise)
-	begin, err := r.compiled.Engine.Runbooks(ctx, lab)
+	begin, err := r.compiled.Engine.Begin(ctx, lab)
 	NoError(r.T, err)
 	player, err := engine.StartPlayerIn(lab, begin, engine.PlayOptions{World: r.exercise.World, Seed: r.seed, Exercise: &known})
 	NoError(r.T, err)

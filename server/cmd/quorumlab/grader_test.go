@@ -22,7 +22,7 @@ func TestInvalidGradingFlags(t *testing.T) {
 	t.Setenv("QUORUMLAB_DATABASE", "")
 	for line, want := range map[string]string{
 		"grader":                      "--database or QUORUMLAB_DATABASE is required",
-		"grader --engine v8":          "expected wazero or node",
+		"grader --engine v8":          "expected auto, node or wazero",
 		"grader --grading-timeout 0s": "must be between",
 		"serve --engine node":         "install Node.js",
 		"serve --addr 127.0.0.1:0 --metrics-addr 9464": "--metrics-addr: ",
@@ -48,14 +48,14 @@ func TestNewerLabsAndExercisesAreLeftToNewerGraders_slow(t *testing.T) {
 		unknownSection := engine.JoinSections(engine.Section{ID: 99})
 		return engine.Lab{SHA256: sum, Wasm: func() ([]byte, error) { return unknownSection, nil }}, true
 	}
-	options := grading.VerifierOptions{Replays: 1, Engine: "node", Timeout: time.Hour}
-	c := grading.StartVerifier(ctx, &course.LabSource{}, stored, &course.Known{}, options, slog.New(slog.DiscardHandler))
+	options := grading.VerifierOptions{Replays: 1, Timeout: time.Hour}
+	c := grading.StartVerifier(ctx, &course.LabSource{Engine: "node"}, stored, &course.Known{}, options, slog.New(slog.DiscardHandler))
 	check(c.Wait(ctx))
 	all, err := exercises.All()
 	check(err)
 	current, err := edition.Of(all[0])
 	check(err)
-	begin, err := c.Engine.Runbooks(ctx, c.Labs.Today())
+	begin, err := c.Engine.Begin(ctx, c.Labs.Today())
 	check(err)
 	player, err := engine.StartPlayerIn("", begin, engine.PlayOptions{World: all[0].World, Exercise: &course.Judgeables(all[:1])[0]})
 	check(err)

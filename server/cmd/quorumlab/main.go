@@ -28,7 +28,10 @@ func main() {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	context.AfterFunc(ctx, stop) // a second signal ends at once
-	if err := root().ExecuteContext(ctx); err != nil {
+	source := &course.LabSource{}
+	err := rootFor(source).ExecuteContext(ctx)
+	source.Close()
+	if err != nil {
 		if status, ok := err.(console.ExitStatus); ok {
 			os.Exit(int(status))
 		}
@@ -40,8 +43,7 @@ func main() {
 	}
 }
 
-func root() *cobra.Command {
-	source := &course.LabSource{}
+func rootFor(source *course.LabSource) *cobra.Command {
 	built := cli.Packaged{Version: packageVersion, Commit: packageCommit}
 	var showVersion bool
 	cmd := &cobra.Command{
@@ -111,6 +113,9 @@ func finishCommands(cmd *cobra.Command, source *course.LabSource) {
 	}
 	if source != nil && (!cmd.HasParent() || !cmd.HasSubCommands()) {
 		cmd.Flags().StringVar(&source.File, "lab", "", "use this lab.wasm `FILE` instead of the built-in lab")
+		if cmd.HasParent() && cmd.Name() != "version" {
+			cli.EngineFlag(cmd, source)
+		}
 	}
 	cli.ExplainMistakes(cmd)
 	for _, sub := range cmd.Commands() {

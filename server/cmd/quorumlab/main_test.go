@@ -72,7 +72,7 @@ func TestUnknownInputSaysWhatWasExpected(t *testing.T) {
 		"open none.jsonl: no such file":                    {"transcript", "none.jsonl"},
 		broken + ":1: not JSON":                            {"transcript", broken},
 		`--classes: expected run, impl or both, not "all"`: {"transcript", "--classes", "all", "x"},
-		"--jobs: expected 1 or more, not 0":                {"transcript", "--jobs", "0", "x"},
+		"--jobs: expected 1 to 1024, not 0":                {"transcript", "--jobs", "0", "x"},
 		"--lab: open none.wasm":                            {"version", "--lab", "none.wasm"},
 	} {
 		_, _, err := quorumlab(t, "", args...)

@@ -27,7 +27,7 @@ func TestALabHasTheExercisesOfItsRelease(t *testing.T) {
 		t.Fatal("the folder has no exercises")
 	}
 	today := strings.Repeat("0", 64)
-	known := k.By(engine.NewLabs(engine.Lab{SHA256: today}, engine.Compile, ""))
+	known := k.By(engine.NewLabs(engine.Lab{SHA256: today}, nil))
 	for _, r := range released.All() {
 		want := map[string]bool{}
 		for _, e := range released.ExercisesOf(r.Lab.SHA256) {

@@ -24,7 +24,7 @@ func TestAnEditedExerciseIsGradedAsItWasServed_slow(t *testing.T) {
 	needSite(t)
 	files, err := site.Embedded()
 	NoError(t, err)
-	compiled, data := compileEngine(t, "wazero"), t.TempDir()
+	compiled, data := compileEngine(t, "auto"), t.TempDir()
 	NoError(t, compiled.Wait(t.Context()))
 	load := func(dir string) []*exercises.Exercise {
 		all, err := course.LoadFolder(dir)

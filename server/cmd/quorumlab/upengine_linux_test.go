@@ -97,7 +97,7 @@ func TestUpSavesTheSessionIfNodeIsKilled_slow(t *testing.T) {
 	if want := "up ended with: cannot run the lab: node stopped (signal: killed); "; !strings.Contains(string(said), want) {
 		t.Errorf("expected %q in:\n%s", want, said)
 	}
-	replayed, _, err := quorumlab(t, "", "replay", file)
+	replayed, _, err := quorumlab(t, "", "replay", "--engine", "wazero", file)
 	var result struct {
 		Events int
 		SHA256 string
@@ -114,7 +114,7 @@ func TestOldNodeIsRefused(t *testing.T) {
 	t.Setenv("QUORUMLAB_DATABASE", "")
 	want := "--engine node: install Node.js 26 or later: " + filepath.Join(os.Getenv("PATH"), "node") + " is v24.11.0"
 	// Each command has a second error, so that it also ends if it accepts this Node.js.
-	for _, line := range []string{"serve --engine node --no-grading", "grader --engine node", "up --engine node"} {
+	for _, line := range []string{"serve --engine node --no-grading", "grader --engine node", "up --engine node", "grade --engine node -"} {
 		if _, _, err := quorumlab(t, "", strings.Fields(line)...); err == nil || err.Error() != want {
 			t.Errorf("%s: got %v, want %s", line, err, want)
 		}
@@ -147,7 +147,46 @@ func TestUpWithoutAWorkingNode_slow(t *testing.T) {
 		}
 	}
 	expect("node", "--engine node: cannot run the lab: node stopped (exit status 9) bad option")
-	expect("v8", `--engine: expected wazero or node, not "v8"`)
+	expect("v8", `--engine: expected auto, node or wazero, not "v8"`)
 	t.Setenv("PATH", t.TempDir())
 	expect("node", "--engine node: install Node.js")
+}
+
+func TestEveryCommandThatRunsALabTakesTheEngine(t *testing.T) {
+	t.Setenv("QUORUMLAB_ENGINE", "v8")
+	for _, line := range []string{
+		"bench", "exercise check", "exercise new x", "exercise probe", "grade x", "grader", "layout", "lesson check", "play",
+		"prove", "replay x", "runbook x", "serve", "transcript x", "up",
+	} {
+		for flag, want := range map[string]string{"": `QUORUMLAB_ENGINE: expected auto, node or wazero, not "v8"`, " --engine=x": `--engine: `} {
+			if _, _, err := quorumlab(t, "", strings.Fields(line+flag)...); err == nil || !strings.HasPrefix(err.Error(), want) {
+				t.Errorf("%s%s: got %v, want %s", line, flag, err, want)
+			}
+		}
+	}
+}
+
+func TestPlayPrefersNodeAndRecordsTheSameInBothEngines_slow(t *testing.T) {
+	needSite(t)
+	real, err := exec.LookPath("node")
+	if err != nil {
+		t.Fatal(err)
+	}
+	started := filepath.Join(t.TempDir(), "started")
+	replaceNode(t, fmt.Sprintf("[ \"$1\" = --version ] || : > %q\nPATH=%q exec %q \"$@\"", started, os.Getenv("PATH"), real))
+	var runs []string
+	for _, engine := range []string{" Wazero", ""} {
+		t.Setenv("QUORUMLAB_ENGINE", engine)
+		file := filepath.Join(t.TempDir(), "run.json")
+		// The attempt fails, so play also waits for the answer to a check.
+		out, errs, _ := quorumlab(t, "lab status\n", "play", "--exercise", "kill-the-leader", "--record", file)
+		recorded, err := os.ReadFile(file)
+		if _, unused := os.Stat(started); err != nil || (unused == nil) != (engine == "") {
+			t.Fatalf("with the engine %q: %v; Node.js: %v", engine, err, unused)
+		}
+		runs = append(runs, out+errs+string(recorded))
+	}
+	if runs[0] != runs[1] {
+		t.Errorf("wazero:\n%s\nnode:\n%s", runs[0], runs[1])
+	}
 }

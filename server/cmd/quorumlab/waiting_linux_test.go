@@ -16,13 +16,13 @@ import (
 	"quorumlab/server/workshop/grading"
 )
 
-// TestWaiting is the part of `make bench-waiting` that measures grading and play. It is a test because it uses the
+// TestWaiting is the part of `make bench ONLY=waiting` that measures grading and play. It is a test because it uses the
 // workshop's test server.
 func TestWaiting(t *testing.T) {
 	if os.Getenv("BENCH") == "" {
-		t.Skip("a benchmark; run `make bench-waiting`")
+		t.Skip("a benchmark; run `make bench ONLY=waiting`")
 	}
-	compiled := compileEngine(t, "wazero")
+	compiled := compileEngine(t, "wazero") // measure cannot see the CPU time of child processes
 	measureSubmission(t, compiled)
 	measurePauses(t, compiled)
 	measurePlay(t)

@@ -150,8 +150,11 @@ func firstNotPassed(v *engine.Verdict) *grader.StepReport {
 
 // Seeds runs a script with many seeds, several at a time, and gives the results
 // in the order of the seeds. Seeds go through the exercise's variants in turn;
-// script picks the text for one of them.
-func Seeds(ctx context.Context, module *engine.Module, e *exercises.Exercise, script func(*exercises.Exercise) string, first uint64, seeds, jobs int) []Result {
+// script picks the text for one of them. done is called after each seed, from any goroutine.
+func Seeds(
+	ctx context.Context, module *engine.Module, e *exercises.Exercise, script func(*exercises.Exercise) string,
+	first uint64, seeds, jobs int, done func(),
+) []Result {
 	results := make([]Result, seeds)
 	next := make(chan int)
 	var workers sync.WaitGroup
@@ -161,6 +164,7 @@ func Seeds(ctx context.Context, module *engine.Module, e *exercises.Exercise, sc
 				seed := first + uint64(i)
 				variant := e.ForSeed(seed)
 				results[i] = runTraced(engine.PlayWithin(ctx, module), variant, script(variant), seed)
+				done()
 			}
 		})
 	}

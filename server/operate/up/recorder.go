@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"quorumlab/lab/recording"
+	"quorumlab/server/engine"
 )
 
 // headerBytes is reserved for everything in a recording but its inputs.
@@ -74,7 +75,7 @@ func (r *recorder) input(data json.RawMessage) {
 	}
 }
 
-func (r *recorder) ticked(run Simulation) {
+func (r *recorder) ticked(run *engine.Run) {
 	r.recent.Tick()
 	r.mu.Lock()
 	defer r.mu.Unlock()

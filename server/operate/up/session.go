@@ -71,7 +71,7 @@ type Options struct {
 // Session is a running cluster. Its methods are safe for concurrent use.
 type Session struct {
 	options     Options
-	run         Simulation
+	run         *engine.Run
 	ports       *ports
 	log         *recorder
 	endpoints   []string
@@ -110,12 +110,12 @@ type input struct {
 }
 
 // Start boots a cluster as fast as it can and opens its ports. Time then stands still until [Session.Run].
-func Start(ctx context.Context, lab Lab, options Options) (*Session, error) {
+func Start(ctx context.Context, lab *engine.Module, options Options) (*Session, error) {
 	s := &Session{
 		options: options, credentials: map[string]string{}, feeding: map[uint64]*input{}, wake: make(chan struct{}, 1),
 	}
 	s.drained.L, s.ports = &s.mu, newPorts(s)
-	empty := recording.Recording{Format: recording.Format, Lab: lab.SHA256, World: options.World, Seed: options.Seed}
+	empty := recording.Recording{Format: recording.Format, Lab: lab.SHA256(), World: options.World, Seed: options.Seed}
 	s.log = newRecorder(empty, options.Warn)
 	if options.Exercise != nil {
 		if err := s.load(options.Exercise); err != nil {
@@ -123,7 +123,7 @@ func Start(ctx context.Context, lab Lab, options Options) (*Session, error) {
 		}
 	}
 	var err error
-	if s.run, err = lab.Boot(ctx, &empty, s.see); err != nil {
+	if s.run, err = lab.Start(ctx, options.World, options.Seed, engine.Options{OnEvent: s.see}); err != nil {
 		return nil, err
 	}
 	if err := s.boot(); err != nil {

@@ -130,7 +130,7 @@ func (m *making) readTemplates() error {
 	return nil
 }
 
-// addEngine bundles the script for --engine node, if the repository has one.
+// addEngine bundles the script that runs labs in Node.js, if the repository has one.
 func (m *making) addEngine() (err error) {
 	entry, err := filepath.Abs(m.static("src", "node", "engine.ts"))
 	if _, missing := os.Stat(entry); err == nil && missing == nil {

@@ -33,8 +33,8 @@ type leased struct {
 }
 
 // work begins an operation at each terminal that shows its prompt, most of the
-// time, and lets a tick pass.
-func (w *world) work() error {
+// time, and lets at most so many ticks pass.
+func (w *world) work(ticks int) error {
 	for _, c := range w.clients {
 		if c.idle() && w.chance.IntN(4) > 0 {
 			in := w.choose()
@@ -44,7 +44,10 @@ func (w *world) work() error {
 			}
 		}
 	}
-	return w.tick()
+	if slices.ContainsFunc(w.clients, (*client).idle) { // it may begin in the next tick
+		ticks = 1
+	}
+	return w.advance(ticks)
 }
 
 func (c *client) idle() bool { return c.prompted && c.open == nil }

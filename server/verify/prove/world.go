@@ -78,7 +78,7 @@ func start(ctx context.Context, module *engine.Module, seed uint64, options Opti
 	}
 	w.operator = &client{number: options.Clients + 2}
 	var err error
-	w.run, err = module.Start(ctx, w.rec.World, seed, engine.Options{OnEvent: w.see})
+	w.run, err = module.Start(ctx, w.rec.World, seed, engine.Options{OnEvent: w.see, Wake: []event.Type{event.Exit}})
 	return w, err
 }
 
@@ -102,8 +102,9 @@ func (w *world) input(value map[string]any) error {
 	return err
 }
 
-func (w *world) tick() error {
-	if err := w.run.Tick(); err != nil {
+// advance runs at most so many ticks, and returns when a client's state changes.
+func (w *world) advance(ticks int) error {
+	if err := w.run.Advance(ticks); err != nil {
 		return err
 	}
 	return w.err
@@ -112,13 +113,8 @@ func (w *world) tick() error {
 // provoke boots the world, lets clients and faults loose, then mends everything
 // and waits for those who still wait.
 func (w *world) provoke() error {
-	for range bootTicks {
-		if w.ready {
-			break
-		}
-		if err := w.tick(); err != nil {
-			return err
-		}
+	if err := w.until(bootTicks, func() bool { return w.ready }); err != nil {
+		return err
 	}
 	if !w.ready {
 		return fmt.Errorf("the simulation was not ready after %v", time.Duration(bootTicks)*recording.TickMicros*time.Microsecond)
@@ -141,7 +137,7 @@ func (w *world) provoke() error {
 			}
 			next += ticks
 		}
-		if err := w.work(); err != nil {
+		if err := w.work(min(next, end) - w.run.Ticks()); err != nil {
 			return err
 		}
 	}
@@ -190,8 +186,8 @@ func (c *client) busy() bool { return c.open != nil }
 
 // until lets time pass until something is so, at most so many ticks.
 func (w *world) until(ticks int, is func() bool) error {
-	for ; ticks > 0 && !is(); ticks-- {
-		if err := w.tick(); err != nil {
+	for end := w.run.Ticks() + ticks; w.run.Ticks() < end && !is(); {
+		if err := w.advance(end - w.run.Ticks()); err != nil {
 			return err
 		}
 	}

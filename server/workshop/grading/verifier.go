@@ -83,14 +83,13 @@ func StartVerifier(
 	c.Known.Store(known)
 	go func() {
 		defer close(c.done)
-		labs, err := source.Interruptible()
+		available := worldsMemory()
+		labs, err := source.Labs(of.use(available))
+		var today *engine.Module
 		if err == nil {
 			labs.SetFallback(stored)
-			c.Engine, err = of.newEngine(ctx, labs)
-		}
-		if err == nil {
 			usual := debug.SetGCPercent(thriftily)
-			err = c.Engine.Ready(ctx, labs.Today())
+			today, err = labs.Module(ctx, labs.Today())
 			debug.SetGCPercent(min(usual, modestly)) // GOGC may ask for less
 			runtime.GC()                             // pools let go of what they hold at the second collection
 			debug.FreeOSMemory()
@@ -100,8 +99,8 @@ func StartVerifier(
 			log.Error("there are no verdicts", "error", err.Error())
 			return
 		}
-		log.Info("ready", "lab", labs.Today(), "engine", of.Engine)
-		c.Labs, c.memory = labs, engine.NewBudget(of.memoryBytes())
+		log.Info("ready", "lab", labs.Today(), "engine", today.Engine())
+		c.Labs, c.Engine, c.memory = labs, labs, engine.NewBudget(of.memoryBytes(available, today.Engine()))
 		limits := verify.Limits{Wall: verdictWall, MemoryBytes: verdictMemoryBytes, Memory: c.memory, Patience: verdictPatience}
 		c.order = verify.NewQueue(verify.QueueLimits{
 			Cores: of.Replays, Begun: of.simulations(), Waiting: verdictsWaiting, Slice: verdictSlice, Long: verdictLong,

@@ -18,7 +18,7 @@ func TestCheckpointsNeedAPrivateDirectory(t *testing.T) {
 	}
 	data := t.TempDir()
 	dir := filepath.Join(data, "checkpoints")
-	options := VerifierOptions{Replays: 1, Engine: "wazero", Timeout: time.Minute, Checkpoints: dir, CheckpointMB: 1}
+	options := VerifierOptions{Replays: 1, Timeout: time.Minute, Checkpoints: dir, CheckpointMB: 1}
 	if err := options.Validate(); err != nil {
 		t.Fatal(err)
 	}

@@ -8,8 +8,7 @@ import (
 	"time"
 
 	"quorumlab/server/engine"
-	"quorumlab/server/site"
-	"quorumlab/server/site/build"
+	"quorumlab/server/site/course"
 	"quorumlab/server/verify"
 )
 
@@ -25,7 +24,6 @@ const (
 // VerifierOptions are the flags that serve and grader share.
 type VerifierOptions struct {
 	Replays, MemoryMB int
-	Engine            string
 	Timeout           time.Duration
 	Checkpoints       string
 	CheckpointMB      uint32
@@ -43,84 +41,35 @@ func (o VerifierOptions) Validate() error {
 	case o.Timeout < time.Second || o.Timeout > 24*time.Hour:
 		return errors.New("--grading-timeout: must be between 1s and 24h")
 	}
-	if err := CheckEngine(o.Engine); err != nil {
-		return err
-	}
 	return o.checkCheckpoints()
-}
-
-// CheckEngine checks the value of --engine.
-func CheckEngine(name string) error {
-	switch {
-	case name == "node":
-		if _, err := engine.NewNode(engine.NodeConfig{}); err != nil {
-			return fmt.Errorf("--engine node: %w", err)
-		}
-	case name != "wazero":
-		return fmt.Errorf("--engine: expected wazero or node, not %q", name)
-	}
-	return nil
 }
 
 // simulations is how many runs can be in memory at the same time.
 func (o VerifierOptions) simulations() int { return worldsPerCore * max(o.Replays, 1) }
 
-// memoryBytes is the budget for all of them.
-func (o VerifierOptions) memoryBytes() int64 {
-	available := worldsMemory()
-	if o.Engine == "node" {
-		available = max(leastMemory, available-int64(o.simulations())*nodeMemory)
+// besideNode is the memory that is left for runs if each has a process of Node.js.
+func (o VerifierOptions) besideNode(available int64) int64 {
+	return available - int64(o.simulations())*nodeMemory
+}
+
+// use describes the server's runs, given the memory that is available for them.
+func (o VerifierOptions) use(available int64) course.Use {
+	return course.Use{
+		Untrusted: true, NoRoomForNode: o.besideNode(available) < leastMemory,
+		Node: engine.NodeConfig{MemoryBytes: verdictMemoryBytes, Processes: o.simulations()},
+	}
+}
+
+// memoryBytes is the budget for all runs in an engine.
+func (o VerifierOptions) memoryBytes(available int64, engineName string) int64 {
+	if engineName == engine.NodeName {
+		available = max(leastMemory, o.besideNode(available))
 	}
 	return cmp.Or(int64(o.MemoryMB)<<20, available)
 }
 
-// replayEngine replays recordings and runs runbooks.
+// replayEngine replays recordings and runs runbooks. *engine.Labs is one.
 type replayEngine interface {
 	verify.Engine
-	Runbooks(ctx context.Context, lab string) (engine.Begin, error)
-}
-
-// newEngine returns the selected engine, which works until ctx ends.
-func (o VerifierOptions) newEngine(ctx context.Context, all *engine.Labs) (replayEngine, error) {
-	if o.Engine != "node" {
-		return wazeroEngine{all}, nil
-	}
-	script, err := NodeScript()
-	if err != nil {
-		return nil, err
-	}
-	node, err := engine.NewNode(engine.NodeConfig{
-		Script: script, Find: all.Find, MemoryBytes: verdictMemoryBytes, Processes: o.simulations(),
-	})
-	if err != nil {
-		return nil, err
-	}
-	context.AfterFunc(ctx, node.Close)
-	return nodeEngine{node}, nil
-}
-
-// NodeScript returns the program that Node.js runs.
-func NodeScript() (string, error) {
-	embedded, err := site.Embedded()
-	if err != nil {
-		return "", err
-	}
-	kit, err := build.OpenKit(embedded)
-	if err != nil {
-		return "", err
-	}
-	return kit.Engine, nil
-}
-
-type wazeroEngine struct{ *engine.Labs }
-
-func (e wazeroEngine) Runbooks(ctx context.Context, lab string) (engine.Begin, error) {
-	module, err := e.Module(ctx, lab)
-	return engine.PlayWithin(ctx, module), err
-}
-
-type nodeEngine struct{ *engine.Node }
-
-func (e nodeEngine) Runbooks(ctx context.Context, lab string) (engine.Begin, error) {
-	return e.Begin(ctx, lab), e.Ready(ctx, lab)
+	Begin(ctx context.Context, lab string) (engine.Begin, error)
 }

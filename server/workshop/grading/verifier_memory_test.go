@@ -23,3 +23,12 @@ func TestMemoryOfTheMachine(t *testing.T) {
 		}
 	}
 }
+
+func TestASmallMachineDoesNotChooseNode(t *testing.T) {
+	options := VerifierOptions{Replays: 2}
+	for machineMB, want := range map[int64]bool{1024: true, 2048: false} {
+		if got := options.use(machineMB<<20 - ownMemory).NoRoomForNode; got != want {
+			t.Errorf("%d MB: got %t", machineMB, got)
+		}
+	}
+}

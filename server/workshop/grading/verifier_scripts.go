@@ -34,7 +34,7 @@ func (c *Verifier) JudgeScript(ctx context.Context, client string, edition *work
 		return nil, err
 	}
 	defer turn.Done()
-	begin, err := c.Engine.Runbooks(ctx, lab)
+	begin, err := c.Engine.Begin(ctx, lab)
 	if err != nil {
 		return nil, c.blameLab(lab, err)
 	}

@@ -39,7 +39,7 @@ type failingEngine struct {
 	err error
 }
 
-func (e failingEngine) Runbooks(context.Context, string) (engine.Begin, error) {
+func (e failingEngine) Begin(context.Context, string) (engine.Begin, error) {
 	return func(options *engine.PlayOptions, _ func([]byte)) (engine.Running, error) {
 		if !options.Host.Deadline.IsZero() {
 			e.t.Error("a seed has a limit in real time, which a stalled grader would exceed")
@@ -57,7 +57,7 @@ func TestOnlyAScriptsOwnFailuresCostPoints(t *testing.T) {
 	} {
 		c := &Verifier{
 			done: make(chan struct{}), Options: VerifierOptions{Timeout: time.Hour}, Engine: failingEngine{t: t, err: cause},
-			Labs: engine.NewLabs(engine.Lab{}, nil, ""), order: verify.NewQueue(verify.QueueLimits{}, time.Now),
+			Labs: engine.NewLabs(engine.Lab{}, nil), order: verify.NewQueue(verify.QueueLimits{}, time.Now),
 		}
 		close(c.done)
 		result, err := c.JudgeScript(t.Context(), "", e, "true", 1)
@@ -73,8 +73,8 @@ func TestAnEndlessScriptGetsAResult_slow(t *testing.T) {
 		{"node", "while true; do sleep 1; done", "did not finish within 2m0s"},
 		{"wazero", "true", ""},
 	} {
-		options := VerifierOptions{Replays: 1, Engine: test.engine, Timeout: DefaultGradingTimeout}
-		c := StartVerifier(t.Context(), &course.LabSource{File: built.Path(t, "lab.wasm")}, nil, &course.Known{}, options, slog.New(slog.DiscardHandler))
+		options := VerifierOptions{Replays: 1, Timeout: DefaultGradingTimeout}
+		c := StartVerifier(t.Context(), &course.LabSource{File: built.Path(t, "lab.wasm"), Engine: test.engine}, nil, &course.Known{}, options, slog.New(slog.DiscardHandler))
 		result, err := c.JudgeScript(t.Context(), "", idleEdition(t), test.script, 1)
 		if err != nil || result.Points != 0 || result.Seeds != scriptSeeds || !strings.Contains(result.Why, test.why) {
 			t.Errorf("%s: got %+v, %v", test.engine, result, err)

@@ -95,7 +95,7 @@ func TestCorrectionsOf41589f08CanBeUndone(t *testing.T) {
 // The sample has no lab of its own, so these replays also show that the server finds it among the released ones.
 func TestRunsOf41589f08AreReplayed_slow(t *testing.T) {
 	source := &course.LabSource{File: built.Path(t, "lab.wasm")}
-	options := grading.VerifierOptions{Replays: 1, Engine: "wazero", Timeout: grading.DefaultGradingTimeout}
+	options := grading.VerifierOptions{Replays: 1, Timeout: grading.DefaultGradingTimeout}
 	grader := grading.StartVerifier(t.Context(), source, nil, nil, options, Discard)
 	NoError(t, grader.Wait(t.Context()))
 

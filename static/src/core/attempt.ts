@@ -18,10 +18,6 @@ export interface Script {
   readonly lineTicks: number;
   /** Until the verdict, after the last line. */
   readonly graceTicks: number;
-  /** Until the answer to a check, which follows if there is still no verdict. Without it, there is no check. */
-  readonly checkTicks?: number;
-  /** Until the verdict of a sealed task, which is ended last. Without it, the task is not ended. */
-  readonly endTicks?: number;
 }
 
 /** Ten minutes for a line and a minute for the rest, as in server/engine. */
@@ -30,19 +26,17 @@ export const patience = { bootTicks: 120 * TICKS_PER_SECOND, lineTicks: 600 * TI
 /** What ended an attempt before its time: the world was not ready, or a line (by its index) did not end. */
 export type Early = { readonly late: true } | { readonly stuck: number };
 
-/** One world with somebody typing, tick for tick as server/engine does. Whoever makes one tells it what happens. */
+/** One world in which the page types a runbook, tick for tick as server/engine does. Whoever makes one tells it what happens. */
 export abstract class Attempt {
   readonly inputs: StampedInput[] = [];
   protected ready = false;
   protected decided = false;
-  /** The grader has given its last answer to a check. */
-  protected checked = false;
   /** Shown and not yet answered; empty while a command runs. */
   protected prompt = "";
 
   constructor(protected readonly host: Host) {}
 
-  /** look reads the events that have come since it last did, and sets ready, decided, checked and prompt. */
+  /** look reads the events that have come since it last did, and sets ready, decided and prompt. */
   protected abstract look(): void;
 
   /** The shell waits for the rest of a command. */
@@ -51,18 +45,11 @@ export abstract class Attempt {
   }
 
   /** type plays a script to its end; null if it came to that. Throws Crash. */
-  protected type(script: Script): Early | null {
-    return this.begin(script) ? this.goOn(script) : { late: true };
-  }
-
-  /** begin waits until the exercise stands and the shell waits for a line; false if that took too long. */
-  protected begin({ exercise, bootTicks }: Script): boolean {
+  protected type({ exercise, bootTicks, lines, lineTicks, graceTicks }: Script): Early | null {
     this.input(exercise);
-    return this.until(bootTicks, () => this.ready && this.prompt !== "");
-  }
-
-  /** goOn types the lines of a script into a world that has begun. */
-  protected goOn({ lines, lineTicks, graceTicks, checkTicks = 0, endTicks = 0 }: Script): Early | null {
+    if (!this.until(bootTicks, () => this.ready && this.prompt !== "")) {
+      return { late: true };
+    }
     for (const [stuck, text] of lines.entries()) {
       this.prompt = "";
       this.input({ type: "line", session: SESSION, text });
@@ -70,14 +57,7 @@ export abstract class Attempt {
         return { stuck };
       }
     }
-    if (!this.until(graceTicks, () => this.decided) && checkTicks > 0) {
-      this.input({ type: "check" });
-      this.until(checkTicks, () => this.decided || this.checked);
-    }
-    if (endTicks > 0) {
-      this.input({ type: "finish" });
-      this.until(endTicks, () => this.decided);
-    }
+    this.until(graceTicks, () => this.decided);
     return null;
   }
 

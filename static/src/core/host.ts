@@ -26,8 +26,8 @@ const NEWLINE = 10;
 /** Crash says that the world has ended; text is what the program last wrote: a Go stack. */
 export class Crash extends Error {
   override readonly name = "Crash";
-  constructor(readonly text: string) {
-    super(firstLine(text));
+  constructor(readonly text: string, options?: ErrorOptions) {
+    super(firstLine(text), options);
   }
 }
 
@@ -276,7 +276,7 @@ export class Host {
     this.#hashLines();
     const words = this.#wasi.lastWords().trimEnd();
     const reason = error instanceof Exit ? error.message : `the world stopped: ${(error as Error).message}`;
-    this.#crash = new Crash(words === "" ? reason : words);
+    this.#crash = new Crash(words === "" ? reason : words, { cause: error });
     const event = JSON.stringify({ t: this.nowMicros, type: "crash", text: this.#crash.text });
     const line = this.#encoder.encode(event);
     this.#reserve(line.length + 1);

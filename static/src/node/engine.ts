@@ -1,14 +1,13 @@
 /**
- * Runs simulations for `--engine node` of `quorumlab serve`, `grader` and `up`, one at a time.
+ * Runs simulations for `quorumlab`, one at a time.
  * server/engine starts this process and enforces its limits.
  *
- * Each frame on standard input is a 32-bit little-endian length and that many bytes: first lab.wasm, then Requests
- * as a line of JSON, followed by one line of canonical JSON per input. Each gets one Reply on standard output: a line of
- * JSON with the length of its payload, and the payload.
+ * Each frame on standard input is a 32-bit little-endian length and that many bytes: first lab.wasm with its globals
+ * exported, then Requests as a line of JSON, followed by one line of canonical JSON per input. Each gets one Reply on
+ * standard output: a line of JSON with the length of its payload, and the payload.
  */
 
 import { readSync, writeFileSync } from "node:fs";
-import { exportGlobals } from "../core/globals.ts";
 import { Crash, Host, Refused } from "../core/host.ts";
 import type { World } from "../core/recording.ts";
 import { fail } from "./files.ts";
@@ -44,6 +43,8 @@ interface Reply {
   readonly memoryBytes?: number;
   /** The new events, or the state. */
   readonly payload?: Uint8Array;
+  /** The lab did not take the last input. */
+  readonly rejected?: boolean;
   readonly refused?: string;
   readonly crash?: string;
 }
@@ -54,30 +55,36 @@ class Simulation {
   /** Drained from the host, but not sent yet. */
   readonly #events: Uint8Array[] = [];
 
-  constructor(module: WebAssembly.Module, { world, seed, pauseOn, restore }: Boot) {
+  /** With a checkpoint, it continues in the instance of `old` if it can. */
+  constructor(module: WebAssembly.Module, { world, seed, pauseOn, restore }: Boot, old: Simulation | undefined) {
     // The parent hashes the events, and has those of the checkpoint.
     const checkpoint = restore ? { state: receiveState(), events: new Uint8Array() } : undefined;
-    this.#host = new Host(module, world, seed, false, undefined, checkpoint);
+    const spare = old === undefined ? undefined : old.#host;
+    this.#host =
+      checkpoint !== undefined && spare?.reuse(world, seed, checkpoint)
+        ? spare
+        : new Host(module, world, seed, false, undefined, checkpoint);
     this.#pauseOn = new RegExp(`"type":"(${pauseOn.join("|")})"`);
   }
 
-  get memoryBytes(): number {
-    return this.#host.memoryBytes;
+  get position(): Reply {
+    const { ticks, nowMicros, memoryBytes } = this.#host;
+    return { ticks, nowMicros, memoryBytes };
   }
 
   handle({ ticks = 0, save }: Request, inputs: readonly string[]): Reply {
-    const host = this.#host;
+    let rejected = false;
     for (const input of inputs) {
-      host.inputJson(input);
+      rejected = !this.#host.inputJson(input);
     }
     this.#run(ticks);
-    const payload = save ? this.#state() : this.takeEvents();
-    return { ticks: host.ticks, nowMicros: host.nowMicros, memoryBytes: host.memoryBytes, payload };
+    return { ...this.position, rejected, payload: save ? this.#state() : this.takeEvents() };
   }
 
-  /** Returns the events since the last call. After a crash, the last one reports it. */
+  /** Returns the events since the last call, without the one that reports a crash: the parent adds its own. */
   takeEvents(): Uint8Array {
-    return Buffer.concat([...this.#events.splice(0), this.#host.drain()]);
+    const lines = Buffer.concat([...this.#events.splice(0), this.#host.drain()]);
+    return this.#host.crash === undefined ? lines : lines.subarray(0, lines.lastIndexOf("\n", -2) + 1);
   }
 
   /** The run continues without a checkpoint if there is no memory for one. */
@@ -140,19 +147,18 @@ let simulation: Simulation | undefined;
 function respond(module: WebAssembly.Module, request: Request, inputs: readonly string[]): Reply {
   try {
     if (request.boot !== undefined) {
-      simulation = new Simulation(module, request.boot);
+      const old = simulation;
+      simulation = undefined;
+      simulation = new Simulation(module, request.boot, old);
     } else if (inputs.length === 0 && request.ticks === undefined && !request.save) {
       simulation = undefined;
       globalThis.gc?.(); // the parent is about to give this memory to other runs
     }
     return simulation?.handle(request, inputs) ?? {};
   } catch (error) {
-    if (error instanceof Crash) {
-      return {
-        crash: error.text,
-        memoryBytes: simulation?.memoryBytes ?? 0,
-        payload: simulation?.takeEvents() ?? NOTHING,
-      };
+    // Functions are validated when they first run. One that this Node.js cannot compile is not the run's fault.
+    if (error instanceof Crash && !(error.cause instanceof WebAssembly.CompileError)) {
+      return { ...simulation?.position, crash: error.text, payload: simulation?.takeEvents() ?? NOTHING };
     }
     if (error instanceof Refused) {
       return { refused: error.message };
@@ -162,7 +168,12 @@ function respond(module: WebAssembly.Module, request: Request, inputs: readonly 
 }
 
 try {
-  const module = new WebAssembly.Module(exportGlobals(receive()));
+  const module = new WebAssembly.Module(receive());
+  if (!WebAssembly.Module.exports(module).some(({ name }) => name === "tick")) {
+    throw new TypeError("not a lab.wasm: it does not export tick");
+  }
+  // V8 reserves gigabytes of addresses for each memory. If a limit forbids that, the parent can still choose wazero.
+  new WebAssembly.Memory({ initial: 1 });
   send({});
   for (;;) {
     const [request = "", ...inputs] = receive().toString().split("\n");

@@ -8,10 +8,10 @@ export interface Lab {
   readonly bytes: number;
 }
 
-/** loadLab reads and compiles a lab.wasm, after a change to it that its hash does not tell, if one is given. */
-export function loadLab(path: string, change = (wasm: Uint8Array<ArrayBuffer>) => wasm): Lab {
+/** loadLab reads and compiles a lab.wasm. */
+export function loadLab(path: string): Lab {
   const wasm = readFileSync(path);
-  return { module: new WebAssembly.Module(change(wasm)), sha256: labSha256(wasm), bytes: wasm.length };
+  return { module: new WebAssembly.Module(wasm), sha256: labSha256(wasm), bytes: wasm.length };
 }
 
 /** fail ends the program with one line that says what was wrong. */

@@ -58,11 +58,11 @@ func inBubble(t *testing.T, seed uint64, body Body) (problems []string) {
 // Decide applies engine.Triage to a test. If $WASM_SEED is set, it only runs inWasm, with that seed.
 func Decide(t *testing.T, seed uint64, natively func() engine.TriageRun, inWasm func(seed uint64) (problem string)) {
 	t.Helper()
-	// Without the lab or its player, inWasm would skip the test, which looks like a pass.
-	isBuilt := built.Exists(t, "lab.wasm") && built.Exists(t, "player.js")
+	// Without the lab or its script, inWasm would skip the test, which looks like a pass.
+	isBuilt := built.Exists(t, "lab.wasm") && built.Exists(t, "engine.js")
 	if chosen := WasmSeed(t); chosen != 0 {
 		if !isBuilt {
-			t.Fatal("WASM_SEED needs dist/lab.wasm and dist/player.js: run `make lab player`")
+			t.Fatal("WASM_SEED needs dist/lab.wasm and dist/engine.js: run `make lab`")
 		}
 		if problem := inWasm(chosen); problem != "" {
 			t.Errorf("%s\n%s%s", problem, built.RepeatLabel, command(t, chosen))
@@ -72,7 +72,7 @@ func Decide(t *testing.T, seed uint64, natively func() engine.TriageRun, inWasm 
 	run := natively()
 	run.Seed = seed
 	if run.Problem != "" && !isBuilt {
-		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab player` first.", run.Problem)
+		t.Fatalf("%s\nTo search for a seed that repeats this, run `make lab` first.", run.Problem)
 	}
 	c := engine.TriageCase{InWasm: inWasm, Command: func(seed uint64) string { return command(t, seed) }}
 	verdict := engine.Triage(t.Context(), c, run)
@@ -98,7 +98,7 @@ func WasmSeed(t *testing.T) uint64 {
 	return seed
 }
 
-// command builds lab.wasm and its player, and runs the test there, from the top directory.
+// command builds lab.wasm, and runs the test there, from the top directory.
 // $PROVE selects cases, so it is part of the command.
 func command(t *testing.T, seed uint64) string {
 	dir, err := os.Getwd()
@@ -108,7 +108,7 @@ func command(t *testing.T, seed uint64) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	variables := fmt.Sprintf("make -s lab player && WASM_SEED=%d ", seed)
+	variables := fmt.Sprintf("make -s lab && WASM_SEED=%d ", seed)
 	if round := os.Getenv("PROVE"); round != "" {
 		variables += "PROVE=" + round + " "
 	}

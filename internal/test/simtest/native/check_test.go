@@ -24,18 +24,18 @@ func TestSample(t *testing.T) {
 }
 
 func TestDecide(t *testing.T) {
-	const both = "lab.wasm player.js"
+	const both = "lab.wasm engine.js"
 	for _, test := range []struct {
 		name, wasmSeed string
 		built          string // the files in dist
 		want           string // in the output of a failure; empty if it passes
 	}{
-		{"a native failure", "", both, "reproduce with: make -s lab player && WASM_SEED=3 go test "},
-		{"a native failure without the lab", "", "player.js", "the native problem"},
+		{"a native failure", "", both, "reproduce with: make -s lab && WASM_SEED=3 go test "},
+		{"a native failure without the lab", "", "engine.js", "the native problem"},
 		{"the seed that fails", "3", both, "the other problem"},
 		{"a seed that passes", "2", both, ""},
-		{"a seed without the lab", "2", "player.js", "run `make lab player`"},
-		{"a seed without the player", "2", "lab.wasm", "run `make lab player`"},
+		{"a seed without the lab", "2", "engine.js", "run `make lab`"},
+		{"a seed without the script", "2", "lab.wasm", "run `make lab`"},
 		{"not a seed", "x", both, "WASM_SEED: expected a number"},
 	} {
 		repository := t.TempDir()

@@ -34,7 +34,7 @@ func Start(t *testing.T, config recording.World, seed uint64, onEvent func(line 
 	return &Run{world: world}, err
 }
 
-func (r *Run) Tick() error                      { r.ticks++; r.world.RunTick(); return nil }
+func (r *Run) Advance(int) error                { r.ticks++; r.world.RunTick(); return nil }
 func (r *Run) Ticks() int                       { return r.ticks }
 func (r *Run) NowMicros() int64                 { return int64(r.ticks) * recording.TickMicros }
 func (r *Run) Input(data json.RawMessage) error { return r.world.Input(data) }
