@@ -1,4 +1,4 @@
-// Command benchclass measures a full workshop on this machine: `make bench-class` runs it
+// Command benchclass measures a full workshop on this machine: `make bench ONLY=class` runs it
 // at the root of the repository. People join a real server at once, type at their
 // exercises, hand runs in, and boards are open meanwhile.
 package main

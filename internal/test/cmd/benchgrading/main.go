@@ -1,5 +1,5 @@
 // Command benchgrading compares the grading engines in runs per CPU-second, and fails if their results differ.
-// It needs Linux, dist/lab.wasm, and the repository as its working directory.
+// It needs Linux, `make lab`, and the repository as its working directory.
 package main
 
 import (
@@ -19,7 +19,6 @@ import (
 	"quorumlab/lab/recording"
 	"quorumlab/server/engine"
 	"quorumlab/server/verify"
-	"quorumlab/static/bundle"
 )
 
 // mix has four etcd exercises and four Kubernetes exercises.
@@ -38,11 +37,9 @@ func main() {
 	wasm := must(os.ReadFile("dist/lab.wasm"))
 	wazero := must(engine.CompileInterruptible(ctx, wasm, "dist/cache/quorumlab"))
 	lab := engine.Lab{SHA256: wazero.SHA256(), Wasm: func() ([]byte, error) { return wasm, nil }}
-	node := must(engine.NewNode(engine.NodeConfig{
-		Script: must(bundle.NodeScript("static/src/node/engine.ts")), MemoryBytes: memoryLimit, Processes: 1,
-		Find: func(string) (engine.Lab, error) { return lab, nil },
-	}))
-	defer node.Close()
+	pool := must(engine.NewNode(engine.NodeConfig{Script: string(must(os.ReadFile("dist/engine.js"))), MemoryBytes: memoryLimit}))
+	defer pool.StopIdle()
+	node := must(pool.Load(ctx, lab))
 
 	var known []engine.Exercise
 	var runs []*recording.Recording
@@ -51,7 +48,7 @@ func main() {
 		if slices.Contains(mix, e.ID) {
 			known = append(known, engine.Exercise{SHA256: e.SHA256, JSON: e.JSON, Spec: &e.Spec})
 			options := engine.PlayOptions{World: e.World, Seed: 1, Exercise: &known[len(known)-1]}
-			runs = append(runs, solve(must(engine.StartPlayerIn(lab.SHA256, node.Begin(ctx, lab.SHA256), options)), e, *think))
+			runs = append(runs, solve(must(engine.StartPlayer(ctx, node, options)), e, *think))
 		}
 	}
 	fmt.Printf("Recording %d runs in a new Node.js process, which warms it up: %.1f CPU-seconds\n\n",
