@@ -13,7 +13,7 @@ import (
 // BenchmarkRestore does what `play --snapshot` does to open a file, restore three members and list some keys. Run it
 // with -benchtime 1x.
 func BenchmarkRestore(b *testing.B) {
-	module := testlab.Module(b)
+	module := testlab.InWazero(b)
 	for _, keys := range []int{70_000, 140_000, 700_000} {
 		b.Run(fmt.Sprint(keys, "keys"), func(b *testing.B) {
 			options := engine.PlayOptions{
