@@ -8,13 +8,15 @@ declare namespace WebAssembly {
   class Module {
     constructor(bytes: Uint8Array);
     static imports(module: Module): { module: string; name: string; kind: string }[];
+    static exports(module: Module): { name: string; kind: string }[];
   }
+  class CompileError extends Error {}
   class Instance {
     constructor(module: Module, imports: Record<string, Record<string, (...args: number[]) => unknown>>);
     readonly exports: Record<string, unknown>;
   }
   class Memory {
-    private constructor();
+    constructor(pages: { initial: number });
     readonly buffer: ArrayBuffer;
     grow(pages: number): number;
   }
