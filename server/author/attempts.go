@@ -144,11 +144,11 @@ func (c *Check) Run(ctx context.Context, all []*exercises.Exercise, jobs int) er
 	trials, err := c.try(ctx, list, jobs)
 	switch interrupted := errors.Is(err, context.Canceled); {
 	case interrupted && c.Results != nil:
-		return errors.New("the check was interrupted; run the same command again to resume it")
+		return console.Interrupted("the check was interrupted; run the same command again to resume it")
 	case interrupted && c.Reproduce != nil:
-		return errors.New("the check was interrupted")
+		return console.Interrupted("the check was interrupted")
 	case interrupted:
-		return errors.New("the check was interrupted; with --keep FILE, a check can resume")
+		return console.Interrupted("the check was interrupted; with --keep FILE, a check can resume")
 	case err != nil:
 		return err
 	}
@@ -208,6 +208,9 @@ func (c *Check) try(ctx context.Context, list []Attempt, jobs int) ([]Trial, err
 		}
 	}
 	for i := range trials {
+		if ctx.Err() != nil { // preparing thousands of variants takes seconds
+			return nil, ctx.Err()
+		}
 		t := &trials[i]
 		if !c.Results.has(list[t.attempt].withSeed(t.Seed), t) {
 			todo = append(todo, t)

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"sync"
 
+	"quorumlab/internal/console"
 	"quorumlab/server/engine"
 	"quorumlab/server/site/course"
 )
@@ -45,7 +46,7 @@ func (e *Executors) Start(ctx context.Context) error {
 	if err := e.startPlayer(ctx, wasm); err != nil {
 		e.Stop()
 		if ctx.Err() != nil {
-			return errors.New("interrupted while the player was starting")
+			return console.Interrupted("interrupted while the player was starting")
 		}
 		return e.WithQuotingHint(fmt.Errorf("--player: %w", err))
 	}

@@ -180,7 +180,7 @@ func (p *probing) share(all []*exercises.Exercise) (list []*author.ProbeAttempt)
 func (p *probing) run(ctx context.Context, list []*author.ProbeAttempt, jobs int) error {
 	err := p.checkSolutions(ctx, list, jobs)
 	if ctx.Err() != nil {
-		return errors.New("the probe was interrupted before its first mutation")
+		return console.Interrupted("the probe was interrupted before its first mutation")
 	} else if err != nil {
 		return err
 	}
@@ -211,9 +211,9 @@ func (p *probing) run(ctx context.Context, list []*author.ProbeAttempt, jobs int
 	}()
 	surprises := p.follow(found, len(list))
 	if ctx.Err() != nil && p.damage {
-		return errors.New("the probe was interrupted; fewer --seeds or exercises make it shorter")
+		return console.Interrupted("the probe was interrupted; fewer --seeds or exercises make it shorter")
 	} else if ctx.Err() != nil {
-		return errors.New("the probe was interrupted; a lower --attempts makes it shorter")
+		return console.Interrupted("the probe was interrupted; a lower --attempts makes it shorter")
 	}
 	fmt.Fprintf(p.out, "%s (%s), %s\n",
 		readable.Count(len(list), "attempt"), expected(list), readable.Count(surprises, "unexpected result"))

@@ -23,9 +23,9 @@ func EngineFlag(cmd *cobra.Command, source *course.LabSource) {
 	name := cmd.Flags().String("engine", "", "`NAME` of the engine that runs the lab: node is faster but needs Node.js 26 "+
 		"or later, wazero is built in, and auto uses node if it works (default: $"+engineVariable+", or auto)")
 	cmd.PreRunE = func(*cobra.Command, []string) error {
-		where, typed := "--engine", *name
+		where, chosen, typed := "--engine", "--engine node", *name
 		if typed == "" {
-			where, typed = engineVariable, os.Getenv(engineVariable)
+			where, chosen, typed = engineVariable, engineVariable+"=node", os.Getenv(engineVariable)
 		}
 		source.Engine = cmp.Or(strings.ToLower(strings.TrimSpace(typed)), autoEngine)
 		if !slices.Contains([]string{autoEngine, engine.NodeName, engine.WazeroName}, source.Engine) {
@@ -33,7 +33,7 @@ func EngineFlag(cmd *cobra.Command, source *course.LabSource) {
 		}
 		if source.Engine == engine.NodeName { // before the command has changed anything
 			if _, err := engine.NewNode(engine.NodeConfig{}); err != nil {
-				return fmt.Errorf("%s node: %w", where, err)
+				return fmt.Errorf("%s: %w; the engine wazero needs no other software", chosen, err)
 			}
 		}
 		return nil

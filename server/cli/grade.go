@@ -76,7 +76,7 @@ func gradeFiles(ctx context.Context, j *verify.Judge, files []string, jobs int, 
 		}
 	}
 	if ctx.Err() != nil {
-		return errors.New("interrupted; only the recordings above were graded")
+		return console.Interrupted("interrupted; recordings that are not listed were not graded")
 	}
 	if failed > 0 {
 		return &console.Failure{Text: fmt.Sprintf("%d did not pass", failed)}

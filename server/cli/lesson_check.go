@@ -95,7 +95,7 @@ func (c *lessonChecking) run(ctx context.Context, lessons, course []*content.Les
 	}
 	ran := c.runAll(ctx, lessons)
 	if ctx.Err() != nil {
-		return errors.New("the check was interrupted")
+		return console.Interrupted("the check was interrupted")
 	}
 	failed := 0
 	for i, l := range lessons {

@@ -94,7 +94,9 @@ func (p *proving) run(ctx context.Context) error {
 	for range min(p.jobs, p.seeds) {
 		all.Go(func() {
 			for seed := range seeds {
-				p.tell(prove.Seed(ctx, p.module, seed, p.options))
+				if verdict, err := prove.Seed(ctx, p.module, seed, p.options); ctx.Err() == nil {
+					p.tell(verdict, err)
+				}
 			}
 		})
 	}
@@ -106,7 +108,7 @@ func (p *proving) run(ctx context.Context) error {
 	}
 	close(seeds)
 	all.Wait()
-	if err := ctx.Err(); err != nil {
+	if err := context.Cause(ctx); err != nil {
 		return err
 	}
 	fmt.Fprintf(p.out, "%s, %s and %d of unknown outcome, %s, %s and %s, in %s\n",

@@ -9,9 +9,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"quorumlab/internal/console"
-	"quorumlab/lab/recording"
 	"quorumlab/server/engine"
 	"quorumlab/server/site/course"
+	"quorumlab/server/verify"
 )
 
 func ReplayCommand(source *course.LabSource) *cobra.Command {
@@ -32,22 +32,14 @@ give one line each, and the first one that fails ends the command.`,
 			if err := checkJobs(jobs); err != nil {
 				return err
 			}
-			var recordings []recordingFile
-			for _, file := range args {
-				rec, err := console.ReadRecording(file)
-				if err != nil {
-					return err
-				}
-				recordings = append(recordings, recordingFile{file, rec})
-			}
 			labs, err := source.Labs(course.Use{})
 			if err != nil {
 				return err
 			}
 			if events {
-				return printEvents(cmd.Context(), labs, recordings, cmd.OutOrStdout())
+				return printEvents(cmd.Context(), labs, args, cmd.OutOrStdout())
 			}
-			return printHashes(cmd.Context(), labs, recordings, jobs, cmd.OutOrStdout())
+			return printHashes(cmd.Context(), labs, args, jobs, cmd.OutOrStdout())
 		},
 	}
 	cmd.Flags().BoolVar(&events, "events", false, "print the events instead, one JSON object per line")
@@ -55,12 +47,7 @@ give one line each, and the first one that fails ends the command.`,
 	return cmd
 }
 
-type recordingFile struct {
-	name      string
-	recording *recording.Recording
-}
-
-func printEvents(ctx context.Context, labs *engine.Labs, files []recordingFile, to io.Writer) error {
+func printEvents(ctx context.Context, labs *engine.Labs, files []string, to io.Writer) error {
 	out := bufio.NewWriter(to)
 	defer out.Flush()
 	options := engine.Options{OnEvent: func(line []byte) {
@@ -68,31 +55,43 @@ func printEvents(ctx context.Context, labs *engine.Labs, files []recordingFile, 
 		_ = out.WriteByte('\n')
 	}}
 	for _, file := range files {
-		if _, err := labs.Replay(ctx, file.recording, options); err != nil {
-			return engine.ExplainReplay(file.name, err)
+		if _, err := replayFile(ctx, labs, file, options); err != nil {
+			return err
 		}
 	}
 	return out.Flush()
 }
 
-func printHashes(ctx context.Context, labs *engine.Labs, files []recordingFile, jobs int, out io.Writer) error {
+func printHashes(ctx context.Context, labs *engine.Labs, files []string, jobs int, out io.Writer) error {
 	replays := &replayProgress{Labs: labs, status: console.NewStatus(), task: "Replaying", recordings: len(files)}
 	defer replays.status.Erase()
 	type outcome struct {
 		result *engine.Result
 		err    error
 	}
-	replay := func(ctx context.Context, file recordingFile) outcome {
-		result, err := replays.Replay(ctx, file.recording, engine.Options{})
+	replay := func(ctx context.Context, file string) outcome {
+		result, err := replayFile(ctx, replays, file, engine.Options{})
 		return outcome{result, err}
 	}
-	for file, got := range inParallel(ctx, jobs, files, replay) {
+	for _, got := range inParallel(ctx, jobs, files, replay) {
 		if got.err == nil {
 			got.err = json.NewEncoder(replays.status.Above(out)).Encode(got.result)
 		}
 		if got.err != nil {
-			return engine.ExplainReplay(file.name, got.err)
+			return got.err
 		}
 	}
-	return ctx.Err()
+	return context.Cause(ctx)
+}
+
+func replayFile(ctx context.Context, labs verify.Engine, file string, options engine.Options) (*engine.Result, error) {
+	rec, err := console.ReadRecording(file)
+	if err != nil {
+		return nil, err
+	}
+	result, err := labs.Replay(ctx, rec, options)
+	if err != nil {
+		return nil, engine.ExplainReplay(file, err)
+	}
+	return result, nil
 }

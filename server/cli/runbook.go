@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
 	"io"
 	"runtime"
@@ -59,7 +58,7 @@ that reproduces the failure.`,
 			results := runbook.Seeds(cmd.Context(), module, exercise, script, first, seeds, jobs, status.Count("Ran %d of %d seeds", seeds))
 			status.Erase()
 			if cmd.Context().Err() != nil {
-				return errors.New("interrupted; a lower --seeds makes the test shorter")
+				return console.Interrupted("interrupted; a lower --seeds makes the test shorter")
 			}
 			printRunbook(cmd.OutOrStdout(), exercise, results, args, folders)
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s in %.0f s\n", readable.Count(len(results), "seed"), time.Since(begin).Seconds())

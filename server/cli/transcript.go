@@ -172,7 +172,7 @@ func (t *transcribing) run(ctx context.Context, scenarios []*scenario.Scenario) 
 			return err
 		}
 	}
-	if err := ctx.Err(); err != nil {
+	if err := context.Cause(ctx); err != nil {
 		return err
 	}
 	if !t.asJSON && len(scenarios) > 1 {

@@ -85,15 +85,20 @@ func (e *Node) StopIdle() {
 
 // acquire returns a process that has loaded a lab. Release it after use.
 func (e *Node) acquire(ctx context.Context, lab Lab) (*process, error) {
+	if ctx.Err() != nil {
+		return nil, context.Cause(ctx)
+	}
 	if p := e.reserve(lab.SHA256); p != nil {
 		return p, nil
 	}
 	p, err := e.spawn(ctx, lab)
-	if err != nil {
-		e.release(nil)
-		return nil, fmt.Errorf("%w: %w", ErrEngine, err)
+	if err == nil {
+		return p, nil
 	}
-	return p, nil
+	if e.release(nil); ctx.Err() != nil { // which has killed the process
+		return nil, context.Cause(ctx)
+	}
+	return nil, fmt.Errorf("%w: %w", ErrEngine, err)
 }
 
 // reserve takes an idle process of a lab, or makes room for a new one and returns nil.

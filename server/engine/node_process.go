@@ -120,8 +120,15 @@ func (p *process) exchange(
 		return got, failed
 	}
 	p.stop()
-	details := fmt.Sprintf("(%s) %.500s", p.cmd.ProcessState, strings.TrimSpace(p.stderr.String()))
-	return got, fmt.Errorf("%w %s", errLost, strings.TrimSpace(details))
+	return got, fmt.Errorf("%w (%s)%s", errLost, p.cmd.ProcessState, stderrSuffix(p.stderr.String()))
+}
+
+// stderrSuffix is the standard error of a failed process, for the end of a message.
+func stderrSuffix(stderr string) string {
+	if stderr = strings.TrimSpace(stderr); stderr == "" {
+		return ""
+	}
+	return fmt.Sprintf(": %.500s", stderr)
 }
 
 // send writes a message as one frame, and a state as several frames of which the last is empty.

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"bytes"
+	"context"
 	"errors"
 	"strings"
 	"syscall"
@@ -108,5 +109,17 @@ func TestARunThatKeepsLosingItsProcessIsTheEnginesFault(t *testing.T) {
 	}
 	if !errors.Is(err, ErrEngine) || !strings.Contains(err.Error(), "(signal: killed); --engine wazero") {
 		t.Errorf("got %v", err)
+	}
+}
+
+func TestAnInterruptIsNotTheEnginesFault(t *testing.T) {
+	module := must(newNode(t).Load(t.Context(), builtLab(t, "probe.wasm")))
+	for _, after := range []time.Duration{0, time.Millisecond} { // before a process starts, and while it does
+		module.backend.(nodeLab).StopIdle()
+		ctx, cancel := context.WithTimeoutCause(t.Context(), after, context.Canceled)
+		_, err := module.Start(ctx, recording.World{Members: 1}, 1, Options{})
+		if cancel(); !errors.Is(err, context.Canceled) || errors.Is(err, ErrEngine) {
+			t.Errorf("after %s: %v", after, err)
+		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"os/exec"
+	"strings"
 	"time"
 )
 
@@ -26,9 +27,11 @@ func findNode() (string, error) {
 	// A version manager chooses by the environment, so this must be the one that runs labs.
 	cmd.Env = environment()
 	cmd.WaitDelay = time.Second
+	var stderr strings.Builder
+	cmd.Stderr = &stderr
 	output, err := cmd.Output()
 	if err != nil {
-		return "", fmt.Errorf("%s --version: %w", node, err)
+		return "", fmt.Errorf("%s --version: %w%s", node, err, stderrSuffix(stderr.String()))
 	}
 	var major, minor, patch int
 	if _, err := fmt.Sscanf(string(output), "v%d.%d.%d", &major, &minor, &patch); err != nil {

@@ -22,6 +22,7 @@ func TestNewChecksTheVersionOfNode(t *testing.T) {
 		"echo v25.9.0":                     refusal + " is v25.9.0",
 		"echo v8.17.0":                     refusal + " is v8.17.0",
 		"exit 9":                           refusal + " --version: exit status 9",
+		"echo no libc >&2; exit 9":         refusal + " --version: exit status 9: no libc",
 		`echo "no$QUORUMLAB_DATABASE"`:     refusal + ` --version printed "no\n"`,
 	} {
 		must(0, os.WriteFile(node, []byte("#!/bin/sh\n"+script+"\n"), 0o700))

@@ -39,6 +39,9 @@ func main() {
 		if !errors.As(err, &failed) {
 			fmt.Fprintln(os.Stderr, "quorumlab:", console.Brief(cli.WithoutPasswords(err.Error(), os.Args[1:])))
 		}
+		if errors.Is(err, context.Canceled) && ctx.Err() != nil {
+			os.Exit(130) // as a shell reports an interrupt, so that a script cannot take it for a failed check
+		}
 		os.Exit(1)
 	}
 }

@@ -152,6 +152,9 @@ func TestPlayedRunReplays(t *testing.T) {
 	if err != nil || strings.Count(events, "\n") != result.Events || !strings.HasPrefix(events, `{"t":0,"type":"world"`) {
 		t.Errorf("%v: %d lines, expected %d", err, strings.Count(events, "\n"), result.Events)
 	}
+	if out, _, err := quorumlab(t, "", withLab(t, "replay", file, "missing.json", file)...); out != first || !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("with a missing second file: %q, %v", out, err)
+	}
 	_, _, err = quorumlab(t, "", withLab(t, "grade", file)...)
 	if err == nil {
 		t.Error("a run without an exercise was graded")

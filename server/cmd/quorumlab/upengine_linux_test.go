@@ -146,7 +146,7 @@ func TestUpWithoutAWorkingNode_slow(t *testing.T) {
 			t.Errorf("got %v, expected %s", err, want)
 		}
 	}
-	expect("node", "--engine node: cannot run the lab: node stopped (exit status 9) bad option")
+	expect("node", "--engine node: cannot run the lab: node stopped (exit status 9): bad option")
 	expect("v8", `--engine: expected auto, node or wazero, not "v8"`)
 	t.Setenv("PATH", t.TempDir())
 	expect("node", "--engine node: install Node.js")

@@ -3,8 +3,10 @@ package course
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"sync"
 
@@ -64,6 +66,7 @@ func (s *LabSource) loader(use Use) engine.Loader {
 	if use.Untrusted {
 		compile = CompileInterruptible
 	}
+	var explained sync.Once
 	return func(ctx context.Context, lab engine.Lab) (*engine.Module, error) {
 		required := s.Engine == engine.NodeName
 		if required || s.Engine != engine.WazeroName && !use.NoRoomForNode {
@@ -79,6 +82,8 @@ func (s *LabSource) loader(use Use) engine.Loader {
 				return nil, context.Cause(ctx)
 			case required:
 				return nil, fmt.Errorf("--engine node: %w", err)
+			case s.hasUser() && !errors.Is(err, exec.ErrNotFound):
+				explained.Do(func() { fmt.Fprintf(os.Stderr, "quorumlab: using the slower engine wazero: %v\n", err) })
 			}
 		}
 		return engine.InWazero(s.telling(compile), s.cacheDir())(ctx, lab)
@@ -119,7 +124,7 @@ func nodeScript() (string, error) {
 func (s *LabSource) telling(compile engine.Compiler) engine.Compiler {
 	return func(ctx context.Context, wasm []byte, cacheDir string) (*engine.Module, error) {
 		stop := func() {}
-		if s.Warn == nil && isatty.IsTerminal(os.Stderr.Fd()) { // a server logs when it is ready
+		if s.hasUser() {
 			stop = showCompiling(os.Stderr, compileNoticeAfter)
 		}
 		module, err := compile(ctx, wasm, cacheDir)
@@ -130,6 +135,9 @@ func (s *LabSource) telling(compile engine.Compiler) engine.Compiler {
 		return module, err
 	}
 }
+
+// hasUser reports whether somebody waits at a terminal. A server only logs when it is ready.
+func (s *LabSource) hasUser() bool { return s.Warn == nil && isatty.IsTerminal(os.Stderr.Fd()) }
 
 func (s *LabSource) tell(err error) {
 	if s.Warn == nil {
