@@ -67,7 +67,7 @@ export async function wazero(lab: Lab, ...recordings: Recording[]): Promise<Resu
       writeFileSync(join(folder, `${i}.json`), writeRecording(recording));
       return join(folder, `${i}.json`);
     });
-    const { stdout } = await run(process.env["QUORUMLAB_BIN"] ?? "dist/quorumlab", ["--lab", lab.path, "replay", ...paths]);
+    const { stdout } = await run(process.env["QUORUMLAB_BIN"] ?? "dist/quorumlab", ["--lab", lab.path, "replay", "--engine", "wazero", ...paths]);
     return stdout.trimEnd().split("\n").map((line) => JSON.parse(line) as Result);
   } finally {
     rmSync(folder, { recursive: true });

@@ -32,7 +32,7 @@ export class WorkshopServer {
   port = "0";
   /** Additional environment variables of the server. */
   env: Record<string, string> = {};
-  /** Node starts and grades in less than half the time of the default engine, with the same results. */
+  /** Node starts and grades in less than half the time of wazero, with the same results. */
   engine: "node" | "wazero" = "node";
   private process: ChildProcess | undefined;
 

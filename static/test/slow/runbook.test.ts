@@ -98,7 +98,7 @@ test("the course's own solution costs the same here and under wazero", async () 
     mayLose: false,
   });
   assert.equal(done.why, null);
-  const { stdout } = await promisify(execFile)(process.env["QUORUMLAB_BIN"] ?? "dist/quorumlab", ["--lab", lab.path, "runbook", "runbook-roll", "--seeds", "1"]);
+  const { stdout } = await promisify(execFile)(process.env["QUORUMLAB_BIN"] ?? "dist/quorumlab", ["--lab", lab.path, "runbook", "runbook-roll", "--seeds", "1", "--engine", "wazero"]);
   assert.match(stdout, /^seeds passed: 1 of 1/);
   assert.ok(stdout.includes(`without a leader: median ${(done.unavailableMs / 1000).toFixed(1)} s`), stdout);
   assert.ok(stdout.includes(`unanswered requests: median ${done.failed},`), stdout);
