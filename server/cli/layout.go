@@ -127,8 +127,7 @@ func (o layoutOptions) run(cmd *cobra.Command, source *course.LabSource) error {
 	report, err := runner.Test(ctx, l)
 	status.Erase()
 	if ctx.Err() != nil {
-		fmt.Fprintln(cmd.ErrOrStderr(), "quorumlab: the test was canceled")
-		return console.ExitStatus(130)
+		return console.Interrupted("the test was canceled")
 	} else if err != nil {
 		return err
 	}

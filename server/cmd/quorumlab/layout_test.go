@@ -3,13 +3,13 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
-	"quorumlab/internal/console"
 	"quorumlab/internal/layout"
 	"quorumlab/internal/test/built"
 	"quorumlab/server/cli"
@@ -73,12 +73,12 @@ func TestLayoutIsReproducible_slow(t *testing.T) {
 
 func TestLayoutCanBeCanceled(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
+	defer time.AfterFunc(300*time.Millisecond, cancel).Stop() // the trials take seconds
 	cmd := root()
 	cmd.SetErr(&strings.Builder{})
 	cmd.SetArgs(withLab(t, "layout", "--preset", "tiebreaker"))
-	if err := cmd.ExecuteContext(ctx); err != console.ExitStatus(130) {
-		t.Errorf("got %v, want exit status 130", err)
+	if err := cmd.ExecuteContext(ctx); !errors.Is(err, context.Canceled) {
+		t.Errorf("got %v, want an interruption", err)
 	}
 }
 

@@ -112,7 +112,8 @@ func TestOldNodeIsRefused(t *testing.T) {
 	needSite(t)
 	replaceNode(t, "echo v24.11.0")
 	t.Setenv("QUORUMLAB_DATABASE", "")
-	want := "--engine node: install Node.js 26 or later: " + filepath.Join(os.Getenv("PATH"), "node") + " is v24.11.0"
+	want := "--engine node: install Node.js 26 or later: " + filepath.Join(os.Getenv("PATH"), "node") +
+		" is v24.11.0; the engine wazero needs no other software"
 	// Each command has a second error, so that it also ends if it accepts this Node.js.
 	for _, line := range []string{"serve --engine node --no-grading", "grader --engine node", "up --engine node", "grade --engine node -"} {
 		if _, _, err := quorumlab(t, "", strings.Fields(line)...); err == nil || err.Error() != want {
