@@ -153,6 +153,20 @@ func (b *bench) sizes(wasm []byte) error {
 }
 
 func (b *bench) measure(ctx context.Context) error {
+	if b.module.Engine() == engine.NodeName { // V8 optimizes the lab while it runs, so the first pass only warms it up
+		if err := b.pass(ctx); err != nil {
+			return err
+		}
+		b.runs = nil
+	}
+	if err := b.pass(ctx); err != nil || !b.long {
+		return err
+	}
+	return b.hour(ctx)
+}
+
+// pass measures everything except the long run.
+func (b *bench) pass(ctx context.Context) error {
 	for _, world := range []recording.World{{Members: 1}, {Members: 3}, {Members: 5}, {Members: 7}, {Members: 1, Topology: recording.Kubeadm}, {Members: 3, Topology: recording.Stacked}} {
 		name := cmp.Or(world.Topology, strconv.Itoa(world.Members))
 		if err := b.idle(ctx, name, world); err != nil {
@@ -168,9 +182,6 @@ func (b *bench) measure(ctx context.Context) error {
 		if err := b.replay(ctx, members); err != nil {
 			return fmt.Errorf("replay, %d members: %w", members, err)
 		}
-	}
-	if b.long {
-		return b.hour(ctx)
 	}
 	return nil
 }
